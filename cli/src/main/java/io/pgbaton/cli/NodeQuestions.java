@@ -64,13 +64,11 @@ public final class NodeQuestions {
                 dialer -> UpgradeSurvey.of(dialer, spec, spec.nodeOrThrow(primary), LONG_LOOK));
     }
 
-    /** The databases that another major version has to have, too. */
-    public static List<String> databases(ClusterSpec spec, String primary) {
+    /** What a superuser runs before a major upgrade, for the databases that a primary has. */
+    public static String upgradeGrants(ClusterSpec spec, String primary) {
         return answered(
                 primary,
-                dialer ->
-                        UpgradeSurvey.databases(
-                                dialer, spec, spec.nodeOrThrow(primary), LONG_LOOK));
+                dialer -> UpgradeSurvey.grants(dialer, spec, spec.nodeOrThrow(primary), LONG_LOOK));
     }
 
     /** How the side of a major upgrade that does not serve keeps up. */

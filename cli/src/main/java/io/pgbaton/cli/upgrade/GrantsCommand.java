@@ -10,7 +10,6 @@ import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
-import io.pgbaton.operations.upgrade.UpgradeGrants;
 import picocli.CommandLine.Command;
 
 /** {@code pgbaton major-upgrade grants}. */
@@ -36,11 +35,7 @@ final class GrantsCommand extends ClusterCommand {
                         .map(Topology::primary)
                         .orElseThrow(
                                 () -> new Trouble("cluster " + cluster + " is not adopted yet"));
-        top().out()
-                .print(
-                        UpgradeGrants.script(
-                                spec.credentials().control().user(),
-                                NodeQuestions.databases(spec, primary)));
+        top().out().print(NodeQuestions.upgradeGrants(spec, primary));
         return 0;
     }
 }

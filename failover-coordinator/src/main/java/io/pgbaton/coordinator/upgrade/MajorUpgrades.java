@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,6 +57,9 @@ public final class MajorUpgrades {
 
     private static final Duration COMPARING = Duration.ofMinutes(1);
 
+    /** Of that, for what was found equal before: a switchback may be urgent. */
+    private static final Duration ONCE_MORE = Duration.ofSeconds(15);
+
     private final DeciderContext decider;
     private final RecoveryContext context;
     private final JournalBook book;
@@ -86,6 +88,12 @@ public final class MajorUpgrades {
     @FunctionalInterface
     private interface Task {
         MajorUpgrade run() throws NodeException;
+    }
+
+    /** Work on both sides' rows. */
+    @FunctionalInterface
+    private interface Comparing {
+        void with(RowProof proof) throws NodeException;
     }
 
     /**
@@ -252,11 +260,8 @@ public final class MajorUpgrades {
         } else if (next.state() == State.FOLLOWING && since.due("guard", GUARD)) {
             // A large cluster takes hours, and whether it follows is to be known all the time.
             Deadline deadline = Deadline.after(GUARD);
-            compare(
-                    order,
-                    other,
-                    since.due("all again", ALL_AGAIN),
-                    () -> !asked && !deadline.passed());
+            boolean again = since.due("all again", ALL_AGAIN);
+            compare(order, other, proof -> proof.run(again, () -> !asked && !deadline.passed()));
         }
         return next;
     }
@@ -264,17 +269,23 @@ public final class MajorUpgrades {
     /** The last look before the sides change places. */
     private MajorUpgrade compared(MajorUpgrade order, ClusterSpec other) {
         Deadline deadline = Deadline.after(COMPARING);
-        compare(order, other, true, () -> !deadline.passed());
+        compare(
+                order,
+                other,
+                proof -> {
+                    proof.run(true, () -> !deadline.passed());
+                    Deadline spare = Deadline.after(ONCE_MORE);
+                    proof.onceMore(() -> !spare.passed() && !deadline.passed());
+                });
         compared = true;
         return order;
     }
 
-    private void compare(
-            MajorUpgrade order, ClusterSpec other, boolean again, BooleanSupplier wanted) {
+    private void compare(MajorUpgrade order, ClusterSpec other, Comparing comparing) {
         try (SideDatabases serving = open(context.spec(), order.publisher());
                 SideDatabases side = open(other, order.first())) {
             side.follow(SideDatabases.wayBack(order));
-            new RowProof(serving, side).run(again, wanted);
+            comparing.with(new RowProof(serving, side));
         } catch (NodeException e) {
             // Whether it follows is told by the other side's slots, and what was not compared as
             // well.

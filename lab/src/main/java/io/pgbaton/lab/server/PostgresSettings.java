@@ -36,6 +36,7 @@ final class PostgresSettings {
         port = 5432
         unix_socket_directories = '%s'
         max_connections = 100
+        max_prepared_transactions = 2
         shared_buffers = 64MB
         password_encryption = scram-sha-256
         fsync = on

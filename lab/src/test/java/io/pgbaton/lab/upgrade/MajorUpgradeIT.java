@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -105,6 +106,22 @@ class MajorUpgradeIT {
             select setval('invoice', 4711);
             """
                     + GROSS;
+
+    /** Several pieces each: by keys whose operators an extension has, and through a parent. */
+    private static final String HARD_TO_COMPARE =
+            """
+            create extension ltree;
+            create table tree (path ltree, id int, note text, primary key (path, id) include (note));
+            insert into tree select ('n' || g)::ltree, g from generate_series(1, 12000) g;
+            create table ledger (code char(6), id int, note text, primary key (code, id));
+            insert into ledger select 'c' || g % 7, g from generate_series(1, 12000) g;
+            create table old_ledger (primary key (code, id)) inherits (ledger);
+            insert into old_ledger values ('old', 0);
+            create table jobs (id int);
+            alter extension ltree add table jobs;
+            """;
+
+    private static final String IN_TEMPLATE = "\\connect template1\n";
 
     private static final String WRITES =
             "set default_transaction_read_only = off;\nset synchronous_commit = local;\n";
@@ -184,6 +201,9 @@ class MajorUpgradeIT {
         LAB.lab().restart(old);
         Await.until("nothing to be left", SOON, () -> order().over());
         assertThat(slots()).isZero();
+        assertThat(on(LAB.topology().primary(), IN_TEMPLATE + "select nspname from pg_namespace;"))
+                .contains("public")
+                .doesNotContain("pgbaton");
     }
 
     /** A host and a decider die while the new side is made. */
@@ -191,7 +211,8 @@ class MajorUpgradeIT {
     @Order(3)
     void shouldRefuseToMoveWhileTheSidesDiffer() {
         // Given
-        superuser(WRITTEN_OTHERWISE + HARD_TO_FOLLOW);
+        superuser(WRITTEN_OTHERWISE + HARD_TO_FOLLOW + HARD_TO_COMPARE);
+        superuser(IN_TEMPLATE + "create table seed as select 1 as id;");
         grant();
         CompletableFuture<Void> start =
                 CompletableFuture.runAsync(
@@ -215,12 +236,14 @@ class MajorUpgradeIT {
                 "not replicated: rows of public.swapped in orders");
         superuser("drop table swapped;");
         onTheOtherSide("drop table swapped;");
-        String inAnyOrder = "alter foreign data wrapper crm options (set port '2');";
-        superuser(inAnyOrder);
-        onTheOtherSide(inAnyOrder);
-        String template = "\\connect template1\ncreate table if not exists seed (id int);\n";
-        refusesAfter(template + "insert into seed values (1);", "contents of database template1");
-        onTheOtherSide(template.replace("\n", "\n" + WRITES) + "insert into seed values (1);");
+        onBothSides("alter foreign data wrapper crm options (set port '2');");
+        onTheOtherSide(IN_TEMPLATE + WRITES + "update seed set id = 2;");
+        refusesAfter(
+                IN_TEMPLATE + "update seed set id = 3; grant select on seed to public;",
+                "table public.seed in template1",
+                "rows of public.seed in template1");
+        onTheOtherSide(
+                IN_TEMPLATE + WRITES + "update seed set id = 3; grant select on seed to public;");
         Path access = LAB.lab().run().of(order().first()).resolve("pg_hba.conf");
         Commands.run("sed", "-i.before", "/ app /d", access.toString());
         refusesAfter("", "no line for: host orders app");
@@ -230,22 +253,84 @@ class MajorUpgradeIT {
     @Test
     @Order(4)
     void shouldSayWhyASideDoesNotFollow() {
+        // Given
+        onTheOtherSide("alter system set log_destination = syslog;\nselect pg_reload_conf();");
+
         // When
         superuser("insert into bill values (1, 7); insert into product values (1, 'ABC');");
 
         // Then
+        Await.until("the failure", SOON, () -> status().contains("fails again and again"));
+        onTheOtherSide("alter system reset log_destination;\nselect pg_reload_conf();");
         String complaint = "database orders: relation \"format\" does not exist";
         Await.until("the reason", SOON, () -> status().contains(complaint));
-        String mended = "alter function fits set search_path = public;";
-        superuser(mended);
-        onTheOtherSide(mended);
+        onBothSides("alter function fits set search_path = public;");
         Await.until("it to follow", SOON, () -> status().contains("can be run now"));
         assertThat(onTheOtherSide("select tenant, code from bill, product;")).contains("7", "ABC");
     }
 
-    /** A person answers for what differs, and then sees that it was meant. */
+    /**
+     * No catalog differs, the replication has no complaint, and nobody has written to a row there.
+     */
     @Test
     @Order(5)
+    void shouldNameRowsThatCameToDifferAfterTheyWereFoundEqual() {
+        // Given
+        awaitTheSameRows();
+
+        // When
+        onBothSides("alter table tree add seen timestamptz default now();");
+
+        // Then
+        assertThat(status()).contains("rows of public.tree in orders");
+        refusesAfter(
+                """
+                insert into jobs values (1);
+                select pg_replication_origin_create('copier');
+                select pg_replication_origin_session_setup('copier');
+                update only ledger set note = 'left out' where id = 1;
+                select pg_replication_origin_session_reset();
+                select pg_replication_origin_drop('copier');
+                """,
+                "lacks some: rows of public.jobs in orders, rows of public.ledger in orders, rows of public.tree in orders;");
+        onBothSides("alter table tree drop seen;");
+        superuser("delete from jobs; update only ledger set note = null where id = 1;");
+    }
+
+    /** Each of them would have kept it from beginning, and no comparison finds it. */
+    @Test
+    @Order(6)
+    void shouldNameWhatHasComeToStandAgainstIt() {
+        // Given
+        onBothSides(
+                """
+                create trigger twice before update on paid for each row execute function suppress_redundant_updates_trigger();
+                alter table paid enable always trigger twice;
+                """);
+
+        // Then
+        refusesAfter(
+                """
+                select lo_create(4711), pg_replication_origin_create('copier');
+                select pg_create_logical_replication_slot('warehouse', 'pgoutput');
+                begin; insert into format values ('[0-9]+'); prepare transaction 'its own';
+                """,
+                "always enabled twice on public.paid in orders",
+                "large object 4711 in orders",
+                "replication origin copier",
+                "slot warehouse of database orders",
+                "prepared transaction its own of database orders");
+        superuser(
+                """
+                commit prepared 'its own';
+                select lo_unlink(4711), pg_replication_origin_drop('copier'), pg_drop_replication_slot('warehouse');
+                """);
+        onBothSides("drop trigger twice on paid;");
+    }
+
+    /** A person answers for what differs, and then sees that it was meant. */
+    @Test
+    @Order(7)
     void shouldMoveAlthoughWhatSomebodyAgreedToDiffers() {
         // Given
         superuser("alter sequence invoice restart;" + GROSS.replace("20", "21"));
@@ -293,7 +378,7 @@ class MajorUpgradeIT {
     /** There and back, each time with another death of the decider. */
     @Test
     @Tag("long-upgrade")
-    @Order(6)
+    @Order(8)
     void shouldLoseNothingWhicheverStepTheDeciderDiesAt() throws SQLException {
         try (JudgedClients clients = JudgedClients.start(LAB.lab(), 0)) {
             // When
@@ -310,7 +395,7 @@ class MajorUpgradeIT {
     }
 
     @Test
-    @Order(7)
+    @Order(9)
     void shouldLoseNothingWhereTheDeciderAndThenTheNewPrimaryDie() throws SQLException {
         try (JudgedClients clients = JudgedClients.start(LAB.lab(), 1)) {
             // When
@@ -369,10 +454,20 @@ class MajorUpgradeIT {
                 "18");
     }
 
-    private static void refusesAfter(String change, String named) {
+    private static void awaitTheSameRows() {
+        Pattern all = Pattern.compile("same rows +in (\\d+) of \\1 tables");
+        Await.until("all rows to be compared", SOON, () -> all.matcher(status()).find());
+    }
+
+    private static void onBothSides(String sql) {
+        onTheOtherSide(sql);
+        superuser(sql);
+    }
+
+    private static void refusesAfter(String change, String... named) {
         superuser(change);
         assertThatThrownBy(() -> pgbaton("major-upgrade", "switchover"))
-                .hasMessageContaining(named);
+                .hasMessageContainingAll(named);
     }
 
     private static String onTheOtherSide(String sql) {

@@ -53,12 +53,12 @@ class ObstacleIT {
                 ClusterSpecReader.read(
                         Files.readString(LabClusterFile.write(lab, "15m")),
                         "the lab's cluster file");
-        restartWith("alter system set max_prepared_transactions = 2;");
         asSuperuser(grants());
     }
 
     private static String grants() {
-        return UpgradeGrants.script(Role.CONTROL.user(), List.of("orders", "postgres"));
+        return UpgradeGrants.script(
+                Role.CONTROL.user(), List.of("orders", "postgres"), List.of("template1"));
     }
 
     @AfterAll
@@ -147,6 +147,11 @@ class ObstacleIT {
                             "begin; create table later (id int primary key); prepare transaction 'its own';",
                             "its own of database orders",
                             "rollback prepared 'its own';");
+            case ORIGIN ->
+                    Case.inOrders(
+                            "select pg_replication_origin_create('pgcopydb');",
+                            "pgcopydb",
+                            "select pg_replication_origin_drop('pgcopydb');");
             case TABLESPACE ->
                     new Case(
                             "set allow_in_place_tablespaces = on;\ncreate tablespace \"Fast disk\" location '';",
@@ -167,6 +172,11 @@ class ObstacleIT {
                             "revoke connect on database orders from public;",
                             List.of("permission denied for database"),
                             "grant connect on database orders to public;");
+            case UNSEEN_TEMPLATE ->
+                    new Case(
+                            "revoke connect on database template1 from public;",
+                            List.of("permission denied for database"),
+                            "grant connect on database template1 to public;");
             case NO_FUNCTIONS ->
                     Case.inOrders(
                             "drop schema pgbaton_upgrade cascade;",
@@ -262,7 +272,9 @@ class ObstacleIT {
                             """
                                     .formatted(
                                             UpgradeGrants.script(
-                                                    Role.CONTROL.user(), List.of("words"))),
+                                                    Role.CONTROL.user(),
+                                                    List.of("words"),
+                                                    List.of())),
                             List.of("public.pages.words"),
                             "drop database words with (force);");
             case TRANSACTION_NUMBERS ->

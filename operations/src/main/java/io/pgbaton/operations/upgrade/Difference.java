@@ -29,6 +29,10 @@ public record Difference(Kind kind, String name) {
                 "the other side has other rows, or lacks some: %s; look what differs there, or begin the upgrade again"),
         UNPROVEN(
                 "not known yet to be the same on both sides: %s; wait until they are compared (pgbaton major-upgrade status)"),
+        UNSEEN(
+                "pgbaton cannot compare these: %s; see yourself that both sides have the same there"),
+        OBSTACLE(
+                "these have come since the upgrade began, and stand against it: %s (major-upgrade.md#what-stands-against-it)"),
         KEPT_OUT(
                 "clients would be kept out, since the other side's pg_hba.conf has no line for: %s"),
         TOO_SMALL("the other side would take fewer clients: %s");

@@ -77,6 +77,14 @@ public enum Obstacle {
             "end each in its database: commit prepared 'NAME', or rollback prepared 'NAME'",
             "select gid || ' of database ' || database from pg_prepared_xacts"),
 
+    /** What is written in the name of one counts as replicated, and is not passed on. */
+    ORIGIN(
+            Scope.CLUSTER,
+            Weight.REFUSES,
+            "others write here in the name of replication origins, which would not be passed on",
+            "stop who writes so (pglogical or pgcopydb, for example), then: select pg_replication_origin_drop('NAME')",
+            "select roname from pg_replication_origin where roname !~ '^pg_[0-9_]+$'"),
+
     TABLESPACE(
             Scope.CLUSTER,
             Weight.REFUSES,
@@ -112,11 +120,18 @@ public enum Obstacle {
             "let the control role in (pg_hba.conf, and the right to connect)",
             ""),
 
+    UNSEEN_TEMPLATE(
+            Scope.DATABASE,
+            Weight.TELLS,
+            "a template that cannot be looked at",
+            "let the control role in (pg_hba.conf, and the right to connect), or agree to its contents with each move",
+            ""),
+
     /** The control role owns no tables, and so can publish none. */
     NO_FUNCTIONS(
             Scope.DATABASE,
             Weight.REFUSES,
-            "pgbaton may not publish its tables yet",
+            "pgbaton may not publish or compare its tables yet",
             "run on the primary's host: pgbaton major-upgrade grants | psql (as the superuser)",
             "select 'pgbaton_upgrade.publish' where to_regprocedure('pgbaton_upgrade.anew()') is null"),
 
@@ -230,7 +245,7 @@ public enum Obstacle {
             Scope.DATABASE,
             Weight.TELLS,
             "unlogged tables",
-            "they are empty on the new cluster, as they are after a failover",
+            "they are empty on the new cluster, as they are after a failover; after a switchback they have their old rows",
             "select name from tables where kind = 'r' and kept = 'u'"),
 
     MATERIALIZED(
@@ -251,7 +266,7 @@ public enum Obstacle {
             Scope.DATABASE,
             Weight.TELLS,
             "tables of extensions without a primary key",
-            "what is changed in them during the upgrade does not arrive",
+            "what is changed in them during the upgrade does not arrive, and stops the move",
             """
             select c.oid::regclass::text
               from pg_depend d join pg_class c on c.oid = d.objid and c.relkind = 'r' and c.relpersistence = 'p'
@@ -280,7 +295,7 @@ public enum Obstacle {
                      format('%I.%I', n.nspname, c.relname) as name
                 from pg_class c join pg_namespace n on n.oid = c.relnamespace
                where c.relkind in ('r', 'p', 'v', 'm') and c.relpersistence <> 't'
-                 and n.nspname !~ '^pg_' and n.nspname not in ('information_schema', 'pgbaton', 'pgbaton_upgrade')
+                 and n.nspname !~ '^(pg_|(information_schema|pgbaton(_upgrade|_template)?)$)'
                  and not exists (select from pg_depend d
                                   where d.classid = 'pg_class'::regclass and d.objid = c.oid
                                     and d.deptype = 'e'))

@@ -4,8 +4,10 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Sql;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +40,12 @@ public final class RowProof {
     /** What is left is compared while clients wait, if one side takes no longer for it. */
     private static final int LAST_MILLIS = 300;
 
+    /** Then so long is spent besides on what was equal once, and has not rested since. */
+    private static final int SPARE_MILLIS = 50;
+
+    private static final String ROWS_OF = "rows of ";
+    private static final String RESHAPED = "select name, shape from pgbaton_upgrade.reshaped()";
+
     private static final Duration ARRIVAL = Duration.ofSeconds(10);
 
     private final SideDatabases serving;
@@ -55,9 +63,10 @@ public final class RowProof {
     }
 
     /**
-     * Compares what was not compared yet, and what somebody has written to on the other side.
+     * Compares what was not compared yet, tables that have another shape on either side, and what
+     * somebody has written to on the other one.
      *
-     * @param again whether also what was not found equal
+     * @param again whether also what was not found equal, has grown, or is not replicated
      * @param wanted whether it is to go on
      */
     public void run(boolean again, BooleanSupplier wanted) throws NodeException {
@@ -65,13 +74,16 @@ public final class RowProof {
             return;
         }
         for (String database : serving.databases()) {
+            forgetReshaped(serving, database);
+            forgetReshaped(follower, database);
             String strangers = "select name from pgbaton_upgrade.strangers()";
             List<String> written = SchemaChanges.column(follower.ask(database, strangers));
             List<String> doubtful =
                     SchemaChanges.column(follower.ask(database, strangers + " where doubtful"));
-            serving.ask(
-                    database,
-                    "select pgbaton_upgrade.doubt(%s, %s)".formatted(texts(doubtful), again));
+            serving.ask(database, "select pgbaton_upgrade.doubt(%s)".formatted(texts(doubtful)));
+            if (again) {
+                serving.ask(database, "select pgbaton_upgrade.again()");
+            }
             String divide =
                     "select pgbaton_upgrade.divide(%d, %d, %s)"
                             .formatted(MANY, SIZE, serving.sortsLike(follower, database));
@@ -79,7 +91,7 @@ public final class RowProof {
                     && !Objects.equals(serving.ask(database, divide).single(), "0")) {
                 // The next tables.
             }
-            while (wanted.getAsBoolean() && batch(database)) {
+            while (wanted.getAsBoolean() && batch(database, false)) {
                 // The next pieces.
             }
             if (!written.isEmpty()) {
@@ -89,6 +101,43 @@ public final class RowProof {
                         database,
                         "select pgbaton_upgrade.told(%s, %s)"
                                 .formatted(texts(doubtful), texts(equal)));
+            }
+        }
+    }
+
+    private void forgetReshaped(SideDatabases side, String database) throws NodeException {
+        Rows rows = side.ask(database, RESHAPED);
+        List<String> tables = SchemaChanges.column(rows);
+        if (!tables.isEmpty()) {
+            List<String> shapes =
+                    rows.values().stream().map(row -> String.valueOf(row.getLast())).toList();
+            serving.ask(database, "select pgbaton_upgrade.forget(%s)".formatted(texts(tables)));
+            side.ask(
+                    database,
+                    "select pgbaton_upgrade.shaped(%s, %s)"
+                            .formatted(texts(tables), texts(shapes)));
+        }
+    }
+
+    /**
+     * Looks once more at what was found equal, the newest rows first and a batch of each database
+     * in turn: the replication can have left changes out since, in ways that nobody has seen.
+     *
+     * @param wanted whether it is to go on
+     */
+    public void onceMore(BooleanSupplier wanted) throws NodeException {
+        if (!SchemaChanges.remembered(serving::ask, follower::ask)) {
+            return;
+        }
+        Deque<String> turns = new ArrayDeque<>(serving.databases());
+        for (String database : turns) {
+            serving.ask(database, "select pgbaton_upgrade.once_more()");
+        }
+        while (!turns.isEmpty() && wanted.getAsBoolean()) {
+            String database = turns.removeFirst();
+            // What seems to differ may have changed and changed back, and gets its other tries.
+            if (batch(database, false) || batch(database, true)) {
+                turns.addLast(database);
             }
         }
     }
@@ -105,13 +154,11 @@ public final class RowProof {
             return others;
         }
         for (String database : serving.databases()) {
-            List<String> but =
-                    doubts(serving::ask, database).stream()
-                            .map(Doubt::table)
-                            .filter(table -> agreed.contains(name(database, table)))
-                            .toList();
-            List<Piece> ours =
-                    doubtful(database, Integer.MAX_VALUE, Integer.MAX_VALUE, but).pieces();
+            List<String> but = tablesOf(database, agreed);
+            String last =
+                    "select relation, number, sum from pgbaton_upgrade.last(%d, %s)"
+                            .formatted(SPARE_MILLIS / serving.databases().size(), texts(but));
+            List<Piece> ours = pieces(serving.ask(database, last));
             List<Piece> theirs = sums(follower, database, ours);
             ours.stream()
                     .filter(piece -> !theirs.contains(piece))
@@ -120,6 +167,16 @@ public final class RowProof {
                     .forEach(name -> others.add(new Difference(Difference.Kind.OTHER_ROWS, name)));
         }
         return others;
+    }
+
+    /** The tables of a database whose rows some of these names stand for. */
+    static List<String> tablesOf(String database, Collection<String> names) {
+        int after = SchemaChanges.in(database, "").length();
+        return names.stream()
+                .filter(name -> name.length() > ROWS_OF.length() + after)
+                .map(name -> name.substring(ROWS_OF.length(), name.length() - after))
+                .filter(table -> names.contains(name(database, table)))
+                .toList();
     }
 
     /**
@@ -134,7 +191,19 @@ public final class RowProof {
         }
     }
 
-    static List<Doubt> doubts(SchemaChanges.Question serving, String database)
+    /**
+     * Also the tables that have another shape on the side that follows than they were seen with.
+     */
+    static List<Doubt> doubts(
+            SchemaChanges.Question serving, SchemaChanges.Question follower, String database)
+            throws NodeException {
+        List<Doubt> doubts = new ArrayList<>(doubts(serving, database));
+        SchemaChanges.column(follower.ask(database, RESHAPED))
+                .forEach(table -> doubts.add(new Doubt(table, false, null)));
+        return doubts;
+    }
+
+    private static List<Doubt> doubts(SchemaChanges.Question serving, String database)
             throws NodeException {
         Rows rows =
                 serving.ask(database, "select name, other, millis from pgbaton_upgrade.doubts()");
@@ -174,12 +243,13 @@ public final class RowProof {
         return found;
     }
 
-    private static String name(String database, String table) {
-        return "rows of " + SchemaChanges.in(database, table);
+    /** What people call the rows of a table by, to agree that they differ. */
+    static String name(String database, String table) {
+        return ROWS_OF + SchemaChanges.in(database, table);
     }
 
-    private boolean batch(String database) throws NodeException {
-        Batch batch = doubtful(database, BATCH_MILLIS, TRIES, List.of());
+    private boolean batch(String database, boolean onceMore) throws NodeException {
+        Batch batch = doubtful(database, onceMore);
         List<Piece> ours = batch.pieces();
         if (ours.isEmpty()) {
             return false;
@@ -212,13 +282,12 @@ public final class RowProof {
         return true;
     }
 
-    private Batch doubtful(String database, int millis, int tries, List<String> but)
-            throws NodeException {
+    private Batch doubtful(String database, boolean onceMore) throws NodeException {
         Rows rows =
                 serving.ask(
                         database,
                         "select relation, number, sum, millis from pgbaton_upgrade.doubtful(%d, %d, %s)"
-                                .formatted(millis, tries, texts(but)));
+                                .formatted(BATCH_MILLIS, TRIES, onceMore));
         return new Batch(
                 pieces(rows),
                 IntStream.range(0, rows.size())

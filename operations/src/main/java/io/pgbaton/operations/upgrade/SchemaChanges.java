@@ -63,11 +63,12 @@ record SchemaChanges(
         List<Difference> found =
                 of(databases, serving, all ? there.map(SchemaChanges::changes) : Optional.empty())
                         .against(follows);
+        found.addAll(NewObstacles.between(databases, serving, follower));
         if (all) {
             found.addAll(Templates.between(serving, follower));
             Map<String, List<RowProof.Doubt>> doubts = new TreeMap<>();
             for (String database : databases) {
-                doubts.put(database, RowProof.doubts(serving, database));
+                doubts.put(database, RowProof.doubts(serving, follower, database));
             }
             found.addAll(RowProof.differences(doubts));
         }
@@ -143,13 +144,19 @@ record SchemaChanges(
         return database.equals(ControlSession.DATABASE) ? "" + name : name + " in " + database;
     }
 
+    /** The names that have another hash on the other side, or none. */
+    static Set<String> unequal(Map<String, String> here, Map<String, String> there) {
+        Set<String> names = new TreeSet<>(here.keySet());
+        names.addAll(there.keySet());
+        names.removeIf(name -> Objects.equals(here.get(name), there.get(name)));
+        return names;
+    }
+
     /** Why the side that follows cannot take the place of this one; empty: it can. */
     List<Difference> against(SchemaChanges follower) {
         List<Difference> found = new ArrayList<>();
-        Set<String> names = new TreeSet<>(sums.keySet());
-        names.addAll(follower.sums.keySet());
-        names.removeIf(name -> Objects.equals(sums.get(name), follower.sums.get(name)));
-        names.forEach(name -> found.add(new Difference(Difference.Kind.CHANGED, name)));
+        unequal(sums, follower.sums)
+                .forEach(name -> found.add(new Difference(Difference.Kind.CHANGED, name)));
         Set<String> apart = new TreeSet<>(leftOut);
         apart.addAll(follower.leftOut);
         apart.forEach(

@@ -147,7 +147,7 @@ public final class SchemaRehearsal {
                         .map(connect -> connect + trial)
                         .collect(Collectors.joining());
         Path file = old.resolveSibling(publication + ".sql");
-        String grants = UpgradeGrants.script(control, databases);
+        String grants = UpgradeGrants.script(control, databases, List.of());
         LonelyServer.write(file, grants + "\n\\unset ON_ERROR_STOP\n" + script);
         execute(server, superuser, file);
     }

@@ -426,6 +426,7 @@ public final class SideDatabases implements AutoCloseable {
             }
         }
         dropCopySlot();
+        Templates.clear(this::askAny);
     }
 
     private static String call(String function, String name) {

@@ -4,108 +4,140 @@ import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Sql;
+import io.pgbaton.operations.upgrade.Difference.Kind;
 import io.pgbaton.operations.upgrade.SchemaChanges.Question;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The databases that new ones are copied from. Whoever stays connected there stops {@code create
- * database}, so that they have no replication; what has changed in them is only told.
+ * database}, so they have no replication, and are compared in short visits ({@code template.sql}).
  */
 final class Templates {
 
-    private static final String DATABASES =
+    /** Their copies have it, too, and must not look like databases that take part. */
+    static final String SCHEMA = "pgbaton_template";
+
+    /** Whether a superuser has run the grants there. */
+    static final String GRANTED = "select to_regnamespace('" + SCHEMA + "') is not null";
+
+    static final String DATABASES =
             "select datname from pg_database where datallowconn and datistemplate order by 1";
 
-    private static final String REMEMBERED =
-            "select name, changes from pgbaton_upgrade.templates()";
+    private static final String ALL = "select datname from pg_database where datallowconn";
 
-    /** How many of its rows were changed since its server first ran. */
-    private static final String CHANGES =
-            "select coalesce(sum(n_tup_ins + n_tup_upd + n_tup_del), 0) from pg_stat_user_tables";
-
-    /** What there is, alike in all versions. */
-    private static final String SCHEMA =
-            """
-            select md5(string_agg(what, ',' order by what)) from (
-              select concat(attrelid::regclass, ' ', quote_ident(attname), ' ', format_type(atttypid, atttypmod)) as what
-                from pg_attribute where attrelid >= 16384 and attnum > 0 and not attisdropped
-              union all
-              select concat(oid::regprocedure, ' ', prosrc) from pg_proc where oid >= 16384) all_of_it\
-            """;
+    /** What a table has in place of a hash where it is too large to have one. */
+    private static final String UNKNOWN = "?";
 
     private Templates() {}
 
-    /** Remembers how much has changed there until now. */
+    /** Remembers how their catalogs are, where pgbaton is let in. */
     static void remember(Question side) throws NodeException {
-        for (String database : databases(side)) {
-            String changes = ask(side, database, CHANGES);
-            if (changes != null) {
-                side.ask(
-                        ControlSession.DATABASE,
-                        "select pgbaton_upgrade.remember_template(%s, %s)"
-                                .formatted(Sql.literal(database), changes));
+        for (String database : names(side, DATABASES)) {
+            if (granted(side, database)) {
+                write(side, database, "select " + SCHEMA + ".remember()");
             }
         }
     }
 
-    /** Those that are not known to be the same on both sides. */
+    /** Leaves nothing of the upgrade in them, nor in the databases that were copied from them. */
+    static void clear(Question side) throws NodeException {
+        for (String database : names(side, ALL)) {
+            if (granted(side, database)) {
+                write(side, database, "drop schema " + SCHEMA + " cascade");
+            }
+        }
+    }
+
+    /** What differs in those that both sides have, or is not known to be the same. */
     static List<Difference> between(Question serving, Question follower) throws NodeException {
-        Map<String, String> here = changes(serving);
-        Map<String, String> there = changes(follower);
+        List<String> both = new ArrayList<>(names(serving, DATABASES));
+        both.retainAll(names(follower, DATABASES));
+        List<Difference> found = new ArrayList<>();
+        for (String database : both) {
+            Optional<String> here = known(serving, database);
+            Optional<String> there = known(follower, database);
+            if (here.isEmpty() || there.isEmpty()) {
+                found.add(new Difference(Kind.UNSEEN, "contents of database " + database));
+                continue;
+            }
+            SchemaChanges.unequal(
+                            sums(serving, database, "changes(" + Sql.literal(there.get()) + ")"),
+                            sums(follower, database, "changes(" + Sql.literal(here.get()) + ")"))
+                    .forEach(
+                            name ->
+                                    found.add(
+                                            new Difference(
+                                                    Kind.CHANGED,
+                                                    SchemaChanges.in(database, name))));
+            found.addAll(rows(database, serving, follower));
+        }
+        return found;
+    }
+
+    private static List<Difference> rows(String database, Question serving, Question follower)
+            throws NodeException {
+        Map<String, String> here = sums(serving, database, "contents()");
+        Map<String, String> there = sums(follower, database, "contents()");
         List<Difference> found = new ArrayList<>();
         here.forEach(
-                (database, changes) -> {
-                    String other = there.get(database);
-                    if (other != null && !(changes.equals(other) && !changes.isEmpty())) {
-                        found.add(
-                                new Difference(
-                                        changes.isEmpty() || other.isEmpty()
-                                                ? Difference.Kind.UNPROVEN
-                                                : Difference.Kind.CHANGED,
-                                        "contents of database " + database));
+                (table, sum) -> {
+                    String name = RowProof.name(database, table);
+                    // One that the other side lacks is named as a change of the catalogs.
+                    String other = there.getOrDefault(table, sum);
+                    if (sum.equals(UNKNOWN) || other.equals(UNKNOWN)) {
+                        found.add(new Difference(Kind.UNSEEN, name));
+                    } else if (!sum.equals(other)) {
+                        found.add(new Difference(Kind.CHANGED, name));
                     }
                 });
         return found;
     }
 
-    /** Nothing where it is not known. */
-    private static Map<String, String> changes(Question side) throws NodeException {
-        Map<String, String> before = new TreeMap<>();
-        for (List<@Nullable String> row : side.ask(ControlSession.DATABASE, REMEMBERED).values()) {
-            before.put(
-                    String.valueOf(row.getFirst()), Objects.requireNonNullElse(row.getLast(), "0"));
-        }
-        Map<String, String> changes = new TreeMap<>();
-        for (String database : databases(side)) {
-            String now = ask(side, database, CHANGES);
-            String then = before.get(database);
-            changes.put(
-                    database,
-                    now == null || then == null
-                            ? ""
-                            : (Long.parseLong(now) - Long.parseLong(then))
-                                    + " "
-                                    + ask(side, database, SCHEMA));
-        }
-        return changes;
+    /** What this side's catalogs have; empty where they were not remembered. */
+    private static Optional<String> known(Question side, String database) throws NodeException {
+        return granted(side, database)
+                ? Optional.ofNullable(
+                        side.ask(database, "select " + SCHEMA + ".known()::text").single())
+                : Optional.empty();
     }
 
-    private static List<String> databases(Question side) throws NodeException {
-        return SchemaChanges.column(side.ask(ControlSession.DATABASE, DATABASES));
+    private static Map<String, String> sums(Question side, String database, String function)
+            throws NodeException {
+        Rows rows = side.ask(database, "select name, sum from " + SCHEMA + "." + function);
+        Map<String, String> sums = new TreeMap<>();
+        rows.values()
+                .forEach(
+                        row ->
+                                sums.put(
+                                        String.valueOf(row.getFirst()),
+                                        Objects.requireNonNullElse(row.getLast(), UNKNOWN)));
+        return sums;
     }
 
-    /** Null where pgbaton is not let in. */
-    private static @Nullable String ask(Question side, String database, String sql) {
+    private static void write(Question side, String database, String statement)
+            throws NodeException {
+        side.ask(
+                database,
+                "begin read write; set local synchronous_commit = local; set local client_min_messages = warning; "
+                        + statement
+                        + "; commit");
+    }
+
+    private static List<String> names(Question side, String query) throws NodeException {
+        return SchemaChanges.column(side.ask(ControlSession.DATABASE, query));
+    }
+
+    /** Not where pgbaton is kept out. */
+    private static boolean granted(Question side, String database) {
         try {
-            Rows rows = side.ask(database, sql);
-            return rows.single();
+            return side.ask(database, GRANTED).isTrue();
         } catch (NodeException e) {
-            return null;
+            return false;
         }
     }
 }

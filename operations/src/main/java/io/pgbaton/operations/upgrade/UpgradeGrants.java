@@ -12,7 +12,11 @@ public final class UpgradeGrants {
 
     /** In this order. */
     private static final List<String> PARTS =
-            List.of("grants", "catalogs", "following", "rows", "rights");
+            List.of("schema", "grants", "catalogs", "following", "tables", "rows", "rights");
+
+    /** Those for a database that is only compared. */
+    private static final List<String> OF_TEMPLATES =
+            List.of("schema", "catalogs", "tables", "template", "rights");
 
     /** It can be run on the side that does not serve, too. */
     private static final String WRITES =
@@ -20,19 +24,26 @@ public final class UpgradeGrants {
 
     private UpgradeGrants() {}
 
-    /** For psql, in each of these databases. */
-    public static String script(String control, List<String> databases) {
-        String each =
-                PARTS.stream()
-                        .map(UpgradeGrants::text)
-                        .collect(Collectors.joining("\n"))
-                        .replace("${control}", '"' + control.replace("\"", "\"\"") + '"');
-        return databases.stream()
-                .map(database -> connect(database) + WRITES + each)
-                .collect(Collectors.joining("\n", "\\set ON_ERROR_STOP on\n", ""));
+    /** For psql, in each of these databases and templates. */
+    public static String script(String control, List<String> databases, List<String> templates) {
+        String role = '"' + control.replace("\"", "\"\"") + '"';
+        String ofTemplates = texts(OF_TEMPLATES).replace("pgbaton_upgrade", Templates.SCHEMA);
+        return "\\set ON_ERROR_STOP on\n"
+                + inEach(databases, texts(PARTS).replace("${control}", role))
+                + inEach(templates, ofTemplates.replace("${control}", role));
     }
 
-    /** For psql. */
+    private static String inEach(List<String> databases, String statements) {
+        return databases.stream()
+                .map(database -> connect(database) + WRITES + statements + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static String texts(List<String> parts) {
+        return parts.stream().map(UpgradeGrants::text).collect(Collectors.joining("\n"));
+    }
+
+    /** The line that takes psql to a database. */
     static String connect(String database) {
         return "\\connect \"" + database.replace("\"", "\"\"") + "\"\n";
     }

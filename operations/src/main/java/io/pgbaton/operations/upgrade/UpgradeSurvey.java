@@ -52,6 +52,7 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
             throws NodeException {
         List<UpgradeFinding> findings = new ArrayList<>();
         List<String> databases;
+        List<String> templates;
         String version;
         String system;
         try (Session session = open(dialer, spec, primary, ControlSession.DATABASE, timeout)) {
@@ -66,6 +67,7 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
                                             timeout)
                                     .single());
             databases = names(session.query(DATABASES, timeout));
+            templates = names(session.query(Templates.DATABASES, timeout));
             for (Obstacle obstacle : Obstacle.values()) {
                 if (obstacle.asked(Scope.CLUSTER)) {
                     List<String> names = names(session.query(obstacle.query(), timeout));
@@ -86,16 +88,34 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
                                 List.of(String.valueOf(e.getMessage()))));
             }
         }
+        for (String template : templates) {
+            try (Session session = open(dialer, spec, primary, template, timeout)) {
+                if (!session.query(Templates.GRANTED, timeout).isTrue()) {
+                    findings.add(
+                            UpgradeFinding.of(
+                                    Obstacle.NO_FUNCTIONS, template, List.of(Templates.SCHEMA)));
+                }
+            } catch (NodeException e) {
+                findings.add(
+                        UpgradeFinding.of(
+                                Obstacle.UNSEEN_TEMPLATE,
+                                template,
+                                List.of(String.valueOf(e.getMessage()))));
+            }
+        }
         findings.sort((one, other) -> Boolean.compare(other.refuses(), one.refuses()));
         return new UpgradeSurvey(version.replaceFirst(" .*", ""), system, findings);
     }
 
-    /** The databases that others can have tables in. */
-    public static List<String> databases(
+    /** What a superuser is to run in the databases that the primary has now; for psql. */
+    public static String grants(
             NodeDialer dialer, ClusterSpec spec, ClusterSpec.Node primary, Duration timeout)
             throws NodeException {
         try (Session session = open(dialer, spec, primary, ControlSession.DATABASE, timeout)) {
-            return names(session.query(DATABASES, timeout));
+            return UpgradeGrants.script(
+                    spec.credentials().control().user(),
+                    names(session.query(DATABASES, timeout)),
+                    names(session.query(Templates.DATABASES, timeout)));
         }
     }
 

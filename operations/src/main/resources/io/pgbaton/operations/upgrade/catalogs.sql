@@ -131,6 +131,7 @@ create or replace view pgbaton_upgrade.catalogs as
                      from pg_index join pg_attribute on attrelid = indrelid and attnum = any(indkey)
                     where indrelid = catalog and indisprimary), 'x::text') as key,
          case when relname = 'pg_attribute' then format('%s, x.attrelid, x.attnum', 'pg_class'::regclass::oid)
+              when relname = 'pg_largeobject_metadata' then format('%s, x.oid, 0', 'pg_largeobject'::regclass::oid)
               when relname = 'pg_enum' then format('%s, x.enumtypid, 0', 'pg_type'::regclass::oid)
               when relname in ('pg_description', 'pg_seclabel') then 'x.classoid, x.objoid, x.objsubid'
               when relname = 'pg_depend' then 'x.classid, x.objid, x.objsubid'
@@ -183,24 +184,10 @@ end $$;
 create or replace function pgbaton_upgrade.remember() returns void
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
-    delete from pgbaton_upgrade.needed;
-    insert into pgbaton_upgrade.needed select pgbaton_upgrade.needs();
     delete from pgbaton_upgrade.remembered;
     insert into pgbaton_upgrade.remembered
       select catalog, key, version, name, whole, pgbaton_upgrade.hash(state::text) from pgbaton_upgrade.news();
   $$;
-
--- How many rows were changed in the databases that new ones are copied from: nothing is replicated there.
-create or replace function pgbaton_upgrade.remember_template(database text, changes bigint) returns void
-  language sql security definer set search_path = pg_catalog, pg_temp
-  as $$
-    insert into pgbaton_upgrade.remembered values ('templates', database, changes, database, null, '')
-      on conflict (catalog, key) do update set version = excluded.version
-  $$;
-
-create or replace function pgbaton_upgrade.templates() returns table (name text, changes bigint)
-  language sql stable security definer set search_path = pg_catalog, pg_temp
-  as $$ select key, version::bigint from pgbaton_upgrade.remembered where catalog = 'templates' $$;
 
 -- What this version's catalogs have: another one's have more, or less. Null where nothing is remembered.
 create or replace function pgbaton_upgrade.known() returns text[]
@@ -261,7 +248,8 @@ create or replace function pgbaton_upgrade.changes(known text[]) returns table (
       from changed c join top t on t.part = c.name group by 1
   $$;
 
--- Another text after any such change; a few milliseconds, for when clients wait. Their temporary tables do not count.
+-- Another text after any such change, and with other prepared transactions, origins or logical slots; a few milliseconds,
+-- for when clients wait. Their temporary tables do not count.
 create or replace function pgbaton_upgrade.catalog() returns text
   language plpgsql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -279,14 +267,6 @@ declare
                        and cardinality(fkcols) = 1 and not is_array) f (counts));
 begin
   execute format('select string_agg(concat(count, '' '', sum), '','') from (%s) s', sums) into sums;
-  return concat(sums, ' ', (select count(*) from pg_prepared_xacts where database = current_database()));
+  return concat_ws(' ', sums, array(select transaction from pg_prepared_xacts), array(select roname from pg_replication_origin),
+                   array(select slot_name from pg_replication_slots where slot_type = 'logical'));
 end $$;
-
--- Whom pg_hba.conf lets in from other hosts, in whichever way; standbys are each side's own.
-create or replace function pgbaton_upgrade.let_in() returns table (who text)
-  language sql security definer set search_path = pg_catalog, pg_temp
-  as $$
-    select distinct concat_ws(' ', type, array_to_string(database, ','), array_to_string(user_name, ','), address, netmask)
-      from pg_hba_file_rules
-     where type like 'host%' and database <> '{replication}' and auth_method <> 'reject' and error is null
-  $$;

@@ -14,7 +14,7 @@ declare
   last int;
   first int;
 begin
-  if coalesce(size, 0) = 0 then
+  if coalesce(size, 0) = 0 or current_setting('log_destination') !~ 'stderr' then
     return;
   end if;
   -- A line that begins with a tab belongs to the one before.
@@ -42,14 +42,20 @@ exception
 end $$;
 
 -- For each database whether its changes are applied now, and the last complaint: one that ends beyond what was confirmed
--- still holds.
+-- still holds. Where the log tells nothing, a worker that has failed, and never grows old, does.
 create or replace function pgbaton_upgrade.following()
   returns table (database text, runs boolean, words text, until pg_lsn)
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
-    select datname, exists (select from pg_stat_subscription where subid = s.oid and pid is not null), c.words, c.until
-      from pg_subscription s join pg_database d on d.oid = subdbid, pgbaton_upgrade.complaint(s.oid) c
-     where subname ~ '^pgbaton_(upgrade|back)$'
+    select datname, w.since is not null and not (c.words is null and f.fails),
+           coalesce(c.words, case when f.fails then 'its worker fails again and again; why is in the server''s log, which pgbaton cannot read' end),
+           c.until
+      from pg_subscription s join pg_database d on d.oid = subdbid
+      join pg_stat_subscription_stats e on e.subid = s.oid, pgbaton_upgrade.complaint(s.oid) c,
+           lateral (select min(backend_start) from pg_stat_subscription join pg_stat_activity using (pid)
+                     where subid = s.oid) w (since),
+           lateral (select apply_error_count > 1 and (w.since < now() - interval '2 s') is not true) f (fails)
+     where s.subname ~ '^pgbaton_(upgrade|back)$'
      order by datname
   $$;
 

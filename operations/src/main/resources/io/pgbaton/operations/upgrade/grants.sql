@@ -1,8 +1,4 @@
--- What another major version takes (docs/major-upgrade.md). Run it as a superuser on the primary, in each database
--- that is not a template; it replicates. ${control} stands for the control role. It can be run again. When the upgrade
--- is over, pgbaton drops the schema. The other files here belong to it.
-
-create schema if not exists pgbaton_upgrade authorization ${control};
+-- How one side publishes its tables and follows the other one's, and what else it takes over from there.
 
 -- One row tells that all that was written before it has arrived.
 create table if not exists pgbaton_upgrade.marker (id int primary key, at bigint not null);
@@ -25,7 +21,7 @@ create or replace view pgbaton_upgrade.published as
   select c.oid as table, format('%I.%I', n.nspname, c.relname) as name
     from pg_class c join pg_namespace n on n.oid = c.relnamespace
    where c.relkind in ('r', 'p') and not c.relispartition and c.relpersistence = 'p'
-     and (n.nspname !~ '^(pg_|information_schema|pgbaton)'
+     and (n.nspname !~ '^(pg_|(information_schema|pgbaton(_upgrade|_template)?)$)'
           or n.nspname = 'pgbaton_upgrade' and c.relname in ('marker', 'pieces'))
      and (not exists (select from pg_depend d
                        where d.classid = 'pg_class'::regclass and d.objid = c.oid and d.deptype = 'e')
@@ -40,6 +36,8 @@ begin
   if name !~ '^pgbaton_(upgrade|back)$' then
     raise 'pgbaton publishes nothing under the name %', name;
   end if;
+  delete from pgbaton_upgrade.needed;
+  insert into pgbaton_upgrade.needed select pgbaton_upgrade.needs();
   select string_agg(p.name, ', ') into tables from pgbaton_upgrade.published p;
   execute format('drop publication if exists %I', name);
   execute format('create publication %I for table %s', name, tables);
@@ -178,3 +176,12 @@ begin
     end;
   end loop;
 end $$;
+
+-- Whom pg_hba.conf lets in from other hosts, in whichever way; standbys are each side's own.
+create or replace function pgbaton_upgrade.let_in() returns table (who text)
+  language sql security definer set search_path = pg_catalog, pg_temp
+  as $$
+    select distinct concat_ws(' ', type, array_to_string(database, ','), array_to_string(user_name, ','), address, netmask)
+      from pg_hba_file_rules
+     where type like 'host%' and database <> '{replication}' and auth_method <> 'reject' and error is null
+  $$;

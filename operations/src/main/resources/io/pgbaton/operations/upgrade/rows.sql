@@ -1,101 +1,115 @@
 -- Whether both sides have the same rows. Tables are compared in pieces, by hashes alone. Where a piece ends is written on
 -- the side that serves, and arrives on the other one as other rows do, so that no value leaves the servers.
 
--- A piece ends with the row of this key, and the last one of a table has none. It is compared until it is found equal.
+-- A piece ends with the row of this key, and the last one of a table has none. It is compared until it is found equal, and
+-- once more when it is due. Bytes: of its table, when it was made.
 create table if not exists pgbaton_upgrade.pieces (
-  relation text, number int, until text[], tries int not null default 0, verdict text, millis int,
+  relation text, number int, until text[], bytes bigint not null,
+  tries int not null default 0, verdict text, millis int, due boolean not null default false,
   primary key (relation, number));
 
--- Every table whose rows both sides are to have, and its key; whether that sorts by a collation.
-create or replace view pgbaton_upgrade.tables as
-  select c.oid as relation, format('%I.%I', n.nspname, c.relname) as name, key, collated
-    from pg_class c join pg_namespace n on n.oid = c.relnamespace
-    left join lateral (select array_agg(a.attname::text order by array_position(indkey::int2[], a.attnum)) as key,
-                              bool_or(a.attcollation <> 0) as collated
-                         from pg_index join pg_attribute a on a.attrelid = indrelid and a.attnum = any(indkey)
-                        where indrelid = c.oid and indisprimary and indnatts = indnkeyatts) k on true
-   where c.relkind = 'r' and c.relpersistence = 'p' and n.nspname !~ '^(pg_|information_schema|pgbaton)';
+-- What each table was like on this side when its pieces were given up last.
+create table if not exists pgbaton_upgrade.shapes (name text primary key, shape text not null);
+
+-- Tables that are otherwise since. A new column, or a new type, gives rows values that are not replicated; a partition
+-- misses rows while it is detached.
+create or replace function pgbaton_upgrade.reshaped() returns table (name text, shape text)
+  language sql stable security definer set search_path = pg_catalog, pg_temp
+  as $$
+    select name, now.shape from (
+      select name, md5(concat(relation, key,
+                              array(select xmin from pg_attribute where attrelid = relation and attnum > 0 order by attnum),
+                              array(select xmin from pg_inherits where inhrelid = relation order by inhseqno))) as shape
+        from pgbaton_upgrade.tables) now
+      left join pgbaton_upgrade.shapes before using (name)
+     where now.shape is distinct from before.shape
+  $$;
+
+-- Nothing is known any more of these tables' rows.
+create or replace function pgbaton_upgrade.forget(relations text[]) returns void
+  language sql security definer set search_path = pg_catalog, pg_temp
+  as $$ delete from pgbaton_upgrade.pieces where relation = any(relations) $$;
+
+create or replace function pgbaton_upgrade.shaped(names text[], shapes text[]) returns void
+  language sql security definer set search_path = pg_catalog, pg_temp
+  as $$
+    insert into pgbaton_upgrade.shapes select * from unnest(names, shapes)
+      on conflict (name) do update set shape = excluded.shape
+  $$;
 
 -- Rows of one key and before, or beyond it; all where there is none.
-create or replace function pgbaton_upgrade.range(relation oid, key text[], operator text, bound text[]) returns text
+create or replace function pgbaton_upgrade.range(key text[], operators text, operator text, bound text[]) returns text
   language sql stable set search_path = pg_catalog, pg_temp
   as $$
-    select case when bound is null then 'true' else (
-      select format('(%s) %s (%s)', string_agg(quote_ident(name), ', ' order by place), operator,
-                    string_agg(format('%L::%s', bound[place], format_type(atttypid, atttypmod)), ', ' order by place))
-        from unnest(key) with ordinality k (name, place) join pg_attribute on attrelid = relation and attname = name) end
+    select case when bound is null or key is null then 'true' else
+      format('(%s) operator(%I.%s) (%s)', array_to_string(key, ', '), operators, operator,
+             (select string_agg(quote_nullable(bound[place]), ', ' order by place) from generate_subscripts(key, 1) place)) end
   $$;
 
 -- Divides tables that are not yet, until there are so many new pieces. One whose key sorts by a collation stays whole
 -- where the sides sort otherwise, and so does one without a key; if it takes minutes to read, it is not compared.
 create or replace function pgbaton_upgrade.divide(most int, size int, alike boolean) returns int
-  language plpgsql security definer set search_path = pg_catalog, pg_temp
+  language plpgsql security definer set search_path = pg_catalog, pg_temp set lock_timeout = '1s'
   set timezone = 'UTC' set datestyle = 'ISO, YMD' set intervalstyle = 'postgres' set extra_float_digits = 3 set bytea_output = 'hex'
   as $$
 declare
   t pgbaton_upgrade.tables;
+  bytes bigint;
   rows int;
-  keys text;
   texts text;
   bound text[];
   piece int;
   made int := 0;
 begin
   for t in select * from pgbaton_upgrade.tables x
-            where not exists (select from pgbaton_upgrade.pieces where relation = x.name and until is null)
-              and (key is not null and (alike or not collated) or pg_table_size(x.relation) < 1e9) loop
-    select string_agg(quote_ident(k), ', '), string_agg(quote_ident(k) || '::text', ', ') into keys, texts from unnest(t.key) k
-     where alike or not t.collated;
+            where not exists (select from pgbaton_upgrade.pieces where relation = x.name and until is null) loop
+    bytes := pg_table_size(t.relation);
+    select string_agg(format('concat(%s)', k), ', ' order by place) into texts
+      from unnest(t.key) with ordinality k (k, place) where alike or not t.collated;
+    continue when bytes is null or texts is null and bytes > 1e9;
     -- Rows can be large.
-    select least(size, greatest(1, 1e8 * greatest(reltuples, 1) / greatest(pg_table_size(oid), 1))) into rows
+    select least(size, greatest(1, 1e8 * greatest(reltuples, 1) / greatest(bytes, 1))) into rows
       from pg_class where oid = t.relation;
     select number, until into piece, bound from pgbaton_upgrade.pieces where relation = t.name order by number desc limit 1;
     loop
       if made = most then
         return made;
       end if;
-      if keys is not null then
-        execute format('select (select array[%s] from %s where %s order by %s offset %s limit 1)', texts, t.name,
-                       pgbaton_upgrade.range(t.relation, t.key, '>', bound), keys, rows - 1) into bound;
+      if texts is null then
+        bound := null;
+      else
+        execute format('select (select array[%s] from only %s where %s order by %s offset %s limit 1)', texts, t.name,
+                       pgbaton_upgrade.range(t.key, t.operators, '>', bound), array_to_string(t.key, ', '), rows - 1)
+          into bound;
       end if;
       piece := coalesce(piece, 0) + 1;
       made := made + 1;
-      insert into pgbaton_upgrade.pieces values (t.name, piece, bound);
+      insert into pgbaton_upgrade.pieces values (t.name, piece, bound, bytes);
       exit when bound is null;
     end loop;
   end loop;
   return made;
 end $$;
 
--- A hash of a piece's rows, in whatever order and with whatever columns' order; null where this side has no such table.
+-- A hash of a piece's rows; null where this side has no such table, or one whose key takes no such values.
 create or replace function pgbaton_upgrade.sum(name text, piece int) returns text
-  language plpgsql stable security definer
-  set search_path = pg_catalog, pg_temp set timezone = 'UTC' set datestyle = 'ISO, YMD' set intervalstyle = 'postgres'
-  set extra_float_digits = 3 set bytea_output = 'hex' set lc_monetary = 'C' set row_security = off
+  language plpgsql stable security definer set search_path = pg_catalog, pg_temp
   as $$
-declare
-  t pgbaton_upgrade.tables;
-  columns text;
-  found text;
 begin
-  select * into t from pgbaton_upgrade.tables x where x.name = sum.name;
-  select string_agg(quote_ident(attname), ', ' order by attname) into columns
-    from pg_attribute where attrelid = t.relation and attnum > 0 and not attisdropped and attgenerated = '';
-  if t.name is null then
-    return null;
-  end if;
-  execute format('select concat(count(*), '' '', sum(hashtextextended(row(%s)::text, %s))) from %s where %s and %s',
-                 columns, (select ('x' || md5(word))::bit(64)::bigint from pgbaton_upgrade.secret), t.name,
-                 pgbaton_upgrade.range(t.relation, t.key, '>', (select until from pgbaton_upgrade.pieces p
-                                                                 where p.relation = t.name and number = piece - 1)),
-                 pgbaton_upgrade.range(t.relation, t.key, '<=', (select until from pgbaton_upgrade.pieces p
-                                                                  where p.relation = t.name and number = piece))) into found;
-  return found;
+  return (
+    select pgbaton_upgrade.sum_of(t.relation, format('%s and %s',
+             pgbaton_upgrade.range(key, operators, '>',
+                                   (select until from pgbaton_upgrade.pieces p where p.relation = t.name and number = piece - 1)),
+             pgbaton_upgrade.range(key, operators, '<=',
+                                   (select until from pgbaton_upgrade.pieces p where p.relation = t.name and number = piece))))
+      from pgbaton_upgrade.tables t where t.relation = to_regclass(sum.name));
+exception when data_exception then
+  return null;
 end $$;
 
--- Pieces that were not found equal yet, and not looked at so often, with their hashes and what those took: as many as
--- can be had in that time.
-create or replace function pgbaton_upgrade.doubtful(milliseconds int, most_tries int, but text[])
+-- Pieces that were not found equal yet, or else those that are due, and were not looked at so often; with their hashes and
+-- what those took, as many as can be had in that time. The newest rows come first.
+create or replace function pgbaton_upgrade.doubtful(milliseconds int, most_tries int, once_more boolean)
   returns table (relation text, number int, sum text, millis int)
   language plpgsql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -104,8 +118,8 @@ declare
   last timestamptz := began;
 begin
   for relation, number in select p.relation, p.number from pgbaton_upgrade.pieces p
-                           where verdict is distinct from 'equal' and tries < most_tries and p.relation <> all(but)
-                           order by tries, p.relation, p.number loop
+                           where case when once_more then due else verdict is distinct from 'equal' end and tries < most_tries
+                           order by tries, until is not null, p.number desc, p.relation loop
     sum := pgbaton_upgrade.sum(relation, number);
     millis := 1000 * extract(epoch from clock_timestamp() - last);
     last := clock_timestamp();
@@ -114,47 +128,80 @@ begin
   end loop;
 end $$;
 
--- What was found: equal, other, or moving.
+-- For when nobody writes: the pieces that were never found equal, those of tables that are not replicated, and as many of
+-- those that did not rest when they were due as take that time.
+create or replace function pgbaton_upgrade.last(milliseconds int, but text[])
+  returns table (relation text, number int, sum text)
+  language sql security definer set search_path = pg_catalog, pg_temp
+  as $$
+    select relation, number, pgbaton_upgrade.sum(relation, number) from (
+      select relation, number from pgbaton_upgrade.pieces
+       where verdict is distinct from 'equal' or relation in (select name from pgbaton_upgrade.tables where apart)
+      union
+      select relation, number
+        from (select relation, number, sum(millis + 1) over (order by millis, relation, number) as millis
+                from pgbaton_upgrade.pieces where due and tries > 0) restless
+       where millis <= milliseconds) p
+     where relation <> all(but)
+  $$;
+
+-- What was found: equal, other, or moving. A piece that was equal stays so, and due, while it moves.
 create or replace function pgbaton_upgrade.found(relations text[], numbers int[], verdicts text[], took int[]) returns void
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
-    update pgbaton_upgrade.pieces p set verdict = f.verdict, millis = f.millis, tries = tries + 1
+    update pgbaton_upgrade.pieces p
+       set verdict = case when due and f.verdict = 'moving' then p.verdict else f.verdict end,
+           due = due and f.verdict = 'moving', millis = f.millis, tries = tries + 1
       from unnest(relations, numbers, verdicts, took) f (relation, number, verdict, millis)
      where p.relation = f.relation and p.number = f.number
   $$;
 
--- Has tables compared again that somebody has written to, and those that were not found equal, if that is due. The last
--- piece of a table gets all new rows, and is divided again.
-create or replace function pgbaton_upgrade.doubt(relations text[], others boolean) returns void
+-- Has tables compared again that somebody has written to.
+create or replace function pgbaton_upgrade.doubt(relations text[]) returns void
+  language sql security definer set search_path = pg_catalog, pg_temp
+  as $$ update pgbaton_upgrade.pieces set verdict = null, due = false, tries = 0 where relation = any(relations) $$;
+
+-- Has pieces compared again that were not found equal, and tables that are not replicated. The last piece of a table gets
+-- most new rows, and is divided again; all of a table is once it has doubled.
+create or replace function pgbaton_upgrade.again() returns void
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
-    delete from pgbaton_upgrade.pieces where others and until is null and verdict is distinct from 'equal' and tries > 0;
-    update pgbaton_upgrade.pieces set verdict = null, tries = 0
-     where relation = any(relations) or others and verdict is distinct from 'equal' and tries > 0
+    with now as materialized (
+      select relation, min(bytes) as first, pg_table_size(to_regclass(relation)) - 8e6 as size
+        from pgbaton_upgrade.pieces group by 1)
+    delete from pgbaton_upgrade.pieces p using now
+     where p.relation = now.relation
+       and (size is null or size > 2 * first or until is null and (size > bytes or verdict is distinct from 'equal' and tries > 0));
+    update pgbaton_upgrade.pieces set verdict = null, due = false, tries = 0
+     where verdict is distinct from 'equal' and tries > 0 or relation in (select name from pgbaton_upgrade.tables where apart)
   $$;
 
--- The tables that are not known to be equal, whether other rows were found there, and how long it takes to look again;
--- null where nobody has looked.
+-- Has all that was found equal looked at once more: changes can have been left out since, in ways that nobody has seen.
+create or replace function pgbaton_upgrade.once_more() returns void
+  language sql security definer set search_path = pg_catalog, pg_temp
+  as $$ update pgbaton_upgrade.pieces set due = true, tries = 0 where verdict = 'equal' $$;
+
+-- Of each table: whether it was found equal as it is now, whether other rows were found there, and how long it takes to
+-- look at what is to be looked at again; null where nobody has looked.
+create or replace view pgbaton_upgrade.proof as
+  with known as (
+    select relation, count(*) filter (where until is null) = 1 and bool_and(millis is not null) as seen,
+           bool_and(verdict is not distinct from 'equal') as equal, bool_or(verdict = 'other') as other,
+           sum(millis) filter (where verdict is distinct from 'equal') as open, sum(millis) as whole
+      from pgbaton_upgrade.pieces where relation not in (select name from pgbaton_upgrade.reshaped()) group by 1
+  )
+  select name, apart, coalesce(seen and equal, false) as equal, coalesce(other, false) as other,
+         case when seen and apart then whole when seen then open end as millis
+    from pgbaton_upgrade.tables left join known on known.relation = name;
+
+-- The tables that are not known to be equal, or to stay so.
 create or replace function pgbaton_upgrade.doubts() returns table (name text, other boolean, millis bigint)
   language sql stable security definer set search_path = pg_catalog, pg_temp
-  as $$
-    with known as (
-      select relation, count(*) filter (where until is null) as ends, bool_and(verdict is not distinct from 'equal') as equal,
-             coalesce(bool_or(verdict = 'other'), false) as other,
-             sum(millis) filter (where verdict is distinct from 'equal') as millis,
-             bool_or(millis is null) as unseen
-        from pgbaton_upgrade.pieces group by 1
-    )
-    select t.name, coalesce(other, false), case when ends = 1 and not unseen then millis end
-      from pgbaton_upgrade.tables t left join known k on k.relation = t.name
-     where (ends = 1 and equal) is not true order by 1
-  $$;
+  as $$ select name, other, millis from pgbaton_upgrade.proof where apart or not equal order by 1 $$;
 
 create or replace function pgbaton_upgrade.compared(out tables bigint, out equal bigint)
   language sql stable security definer set search_path = pg_catalog, pg_temp
-  as $$
-    select count(*), count(*) - (select count(*) from pgbaton_upgrade.doubts()) from pgbaton_upgrade.tables
-  $$;
+  as $$ select count(*), count(*) filter (where equal) from pgbaton_upgrade.proof $$;
 
 -- The sides have changed places: everything is to be compared again.
 create or replace function pgbaton_upgrade.anew() returns void
@@ -170,7 +217,7 @@ create or replace function pgbaton_upgrade.left_out() returns table (name text)
       left join pg_publication_tables p on pubname ~ '^pgbaton_(upgrade|back)$' and format('%I.%I', schemaname, tablename) = t.name
      where (p.pubname is null
             or pgbaton_upgrade.follows() and not exists (select from pg_subscription_rel where srrelid = t.relation))
-       and not exists (select from pg_depend where classid = 'pg_class'::regclass and objid = t.relation and deptype = 'e')
+       and not t.apart
     union
     select 'database ' || quote_ident(datname) from pg_database d
      where datallowconn and not datistemplate and current_database() = 'postgres' and pgbaton_upgrade.follows()

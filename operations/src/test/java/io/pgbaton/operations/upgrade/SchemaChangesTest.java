@@ -133,6 +133,19 @@ class SchemaChangesTest {
                         new Difference(Kind.UNPROVEN, "rows of public.large in orders"));
     }
 
+    @Test
+    void shouldKnowWhichTablesSomebodyAgreedTo() {
+        // Given
+        List<String> agreed =
+                List.of("rows of public.bill in orders", "rows of public.post in wiki", "role a");
+
+        // Then
+        assertThat(RowProof.tablesOf("orders", agreed)).containsExactly("public.bill");
+        assertThat(RowProof.tablesOf("shop", agreed)).isEmpty();
+        assertThat(RowProof.tablesOf("postgres", List.of("rows of public.t", "table public.t")))
+                .containsExactly("public.t");
+    }
+
     /** An upgrade that an earlier release has begun can be ended by this one. */
     @Test
     void shouldCompareAsAnEarlierReleaseWhereThatHasRemembered() throws NodeException {
