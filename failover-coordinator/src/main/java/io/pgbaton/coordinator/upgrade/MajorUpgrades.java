@@ -212,7 +212,7 @@ public final class MajorUpgrades {
     private MajorUpgrade subscribed(MajorUpgrade order, ClusterSpec other) throws NodeException {
         try (SideDatabases serving = open(context.spec(), order.publisher());
                 SideDatabases side = open(other, order.first())) {
-            side.requireWorkers();
+            side.requireRoom();
             serving.dropCopySlot();
             side.forget();
             side.withdraw(SideDatabases.FORTH);
@@ -307,13 +307,25 @@ public final class MajorUpgrades {
             Outcome outcome =
                     new SideChange(context, other, book, pauses, decider.store()).carryOut(order);
             if (order().state() == State.ASKED) {
-                answer(order().in(State.FOLLOWING, "the sides did not change places: " + outcome));
+                answer(
+                        order().in(
+                                        State.FOLLOWING,
+                                        "the sides did not change places: " + why(outcome)));
             }
             return Optional.of(outcome);
         } catch (GivenUp e) {
             answer(order.in(State.FOLLOWING, "the sides did not change places: " + e.getMessage()));
             return Optional.empty();
         }
+    }
+
+    private static String why(Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.GivenUp(String why) -> why;
+            case Outcome.Open open -> open.reason() + "; see: pgbaton status";
+            case Outcome.Refused refused -> String.join("; ", refused.nodes().values());
+            case Outcome.Sealed(Topology topology) -> topology.primary() + " takes the writes";
+        };
     }
 
     /** The slots first: they can fill the disk of the side that serves. */

@@ -33,8 +33,10 @@ import io.pgbaton.operations.upgrade.Difference;
 import io.pgbaton.operations.upgrade.RowProof;
 import io.pgbaton.operations.upgrade.SideDatabases;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.jboss.logging.Logger;
@@ -116,8 +118,8 @@ public final class SideChange {
             next.setOnce("default_transaction_read_only", "off");
             requireOwnArchive(from, to);
             // First, so that what changes from here on is seen later.
-            String catalogs = from.catalogs() + to.catalogs();
-            requireAlike(from, to, order);
+            Map<String, String> catalogs = from.catalogs(to);
+            requireNone(from.against(to, catalogs.keySet()), order);
             to.takeSequences(from);
             arm(there, next, rule);
             awaitMark(from, to, Deadline.after(context.timing().switchover().multipliedBy(5)));
@@ -136,9 +138,7 @@ public final class SideChange {
                 times.ended("standstill", null);
                 awaitMark(from, to, deadline);
                 to.takeSequences(from);
-                if (!catalogs.equals(from.catalogs() + to.catalogs())) {
-                    requireAlike(from, to, order);
-                }
+                requireStillAlike(from, to, catalogs, order);
                 requireNone(new RowProof(from, to).last(order.agreed()), order);
                 to.lead(SideDatabases.wayBack(order));
                 times.ended("followed", null);
@@ -224,9 +224,15 @@ public final class SideChange {
         }
     }
 
-    private static void requireAlike(SideDatabases from, SideDatabases to, MajorUpgrade order)
+    /** Clients wait meanwhile, so only the databases whose catalogs have changed are looked at. */
+    private static void requireStillAlike(
+            SideDatabases from, SideDatabases to, Map<String, String> before, MajorUpgrade order)
             throws NodeException, GivenUp {
-        requireNone(from.against(to), order);
+        Map<String, String> changed = new TreeMap<>(from.catalogs(to));
+        changed.entrySet().removeAll(before.entrySet());
+        if (!changed.isEmpty()) {
+            requireNone(from.against(to, changed.keySet()), order);
+        }
     }
 
     private static void requireNone(List<Difference> found, MajorUpgrade order) throws GivenUp {

@@ -26,7 +26,10 @@ import io.pgbaton.lab.server.PostgresPrograms;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets.Role;
 import io.pgbaton.lab.server.ServiceKind;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -34,7 +37,9 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
@@ -102,6 +107,8 @@ class MajorUpgradeIT {
             create table product (id int primary key, code text check (fits(code)));
             create foreign data wrapper crm options (port '1', host 'a');
             create table swapped (id int primary key);
+            create table staging (id int primary key);
+            grant truncate on staging to app;
             create sequence invoice;
             select setval('invoice', 4711);
             """
@@ -141,9 +148,17 @@ class MajorUpgradeIT {
     }
 
     @BeforeAll
-    static void installTheNextVersion() throws SQLException {
+    static void installTheNextVersion() throws SQLException, IOException {
         assumeTrue(PostgresPrograms.nextIsThere(), "this machine has no PostgreSQL 18");
-        LAB.lab().nodes().forEach(node -> new OtherMajor(node).configure());
+        for (PostgresServer node : LAB.lab().nodes()) {
+            OtherMajor next = new OtherMajor(node);
+            next.configure();
+            // No more than it asks for: a move that is given up has to do with them, too.
+            Files.writeString(
+                    LAB.lab().run().of(next.name()).resolve("postgresql.conf"),
+                    "max_replication_slots = 6\n",
+                    StandardOpenOption.APPEND);
+        }
         JudgedClients.prepare(LAB.lab());
     }
 
@@ -211,7 +226,7 @@ class MajorUpgradeIT {
     @Order(3)
     void shouldRefuseToMoveWhileTheSidesDiffer() {
         // Given
-        superuser(WRITTEN_OTHERWISE + HARD_TO_FOLLOW + HARD_TO_COMPARE);
+        superuser(WRITTEN_OTHERWISE + HARD_TO_FOLLOW + HARD_TO_COMPARE + CatalogChanges.BEFORE);
         superuser(IN_TEMPLATE + "create table seed as select 1 as id;");
         grant();
         CompletableFuture<Void> start =
@@ -328,9 +343,23 @@ class MajorUpgradeIT {
         onBothSides("drop trigger twice on paid;");
     }
 
-    /** A person answers for what differs, and then sees that it was meant. */
+    /** What both versions note in other words is the same change all the same. */
     @Test
     @Order(7)
+    void shouldHaveNothingAgainstChangesThatBothSidesHave() {
+        // When
+        onBothSides(CatalogChanges.script());
+
+        // Then
+        assertThat(status().lines().filter(line -> line.startsWith("switchover")))
+                .singleElement()
+                .asString()
+                .doesNotContain("only one side has", "cannot be compared");
+    }
+
+    /** A person answers for what differs, and then sees that it was meant. */
+    @Test
+    @Order(8)
     void shouldMoveAlthoughWhatSomebodyAgreedToDiffers() {
         // Given
         superuser("alter sequence invoice restart;" + GROSS.replace("20", "21"));
@@ -339,7 +368,7 @@ class MajorUpgradeIT {
         refusesAfter("", "rows of public.bill in orders");
 
         // When
-        pgbaton(
+        whileAClientTruncates(
                 "major-upgrade",
                 "switchover",
                 "--agree",
@@ -378,7 +407,7 @@ class MajorUpgradeIT {
     /** There and back, each time with another death of the decider. */
     @Test
     @Tag("long-upgrade")
-    @Order(8)
+    @Order(9)
     void shouldLoseNothingWhicheverStepTheDeciderDiesAt() throws SQLException {
         try (JudgedClients clients = JudgedClients.start(LAB.lab(), 0)) {
             // When
@@ -395,7 +424,7 @@ class MajorUpgradeIT {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void shouldLoseNothingWhereTheDeciderAndThenTheNewPrimaryDie() throws SQLException {
         try (JudgedClients clients = JudgedClients.start(LAB.lab(), 1)) {
             // When
@@ -452,6 +481,30 @@ class MajorUpgradeIT {
                 "rehearse",
                 "--to",
                 "18");
+    }
+
+    /** That writes to the catalogs, which are then compared once more while clients wait. */
+    private static void whileAClientTruncates(String... words) {
+        AtomicBoolean done = new AtomicBoolean();
+        CompletableFuture<Void> client =
+                CompletableFuture.runAsync(
+                        () -> {
+                            try (Connection pool = LAB.lab().pgbouncer().connect(new Properties());
+                                    Statement statement = pool.createStatement()) {
+                                while (!done.get()) {
+                                    statement.execute("truncate staging");
+                                }
+                            } catch (SQLException e) {
+                                throw new IllegalStateException(e);
+                            }
+                        },
+                        Thread::startVirtualThread);
+        try {
+            pgbaton(words);
+        } finally {
+            done.set(true);
+        }
+        assertThat(client).succeedsWithin(SOON);
     }
 
     private static void awaitTheSameRows() {

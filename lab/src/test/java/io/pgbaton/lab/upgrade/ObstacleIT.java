@@ -124,13 +124,19 @@ class ObstacleIT {
                             "alter system reset wal_level;");
             case FEW_SLOTS ->
                     new Case(
-                            "alter system set max_replication_slots = 2;",
-                            List.of("2 of 2 are free, 3 are needed"),
-                            "alter system reset max_replication_slots;");
+                            """
+                            select pg_create_physical_replication_slot('pgbaton_1_pg' || n) from generate_series(2, 3) n;
+                            alter system set max_replication_slots = 5;
+                            """,
+                            List.of("max_replication_slots is 5, 6 are needed"),
+                            """
+                            select pg_drop_replication_slot(slot_name) from pg_replication_slots;
+                            alter system reset max_replication_slots;
+                            """);
             case FEW_SENDERS ->
                     new Case(
                             "alter system set max_wal_senders = 3;",
-                            List.of("3 of 3 are free, 4 are needed"),
+                            List.of("max_wal_senders is 3, 4 are needed"),
                             "alter system reset max_wal_senders;");
             case FEW_WORKERS ->
                     new Case(

@@ -19,6 +19,7 @@ final class NewObstacles {
     /** What each of its kind is called, before its name. */
     private static final Map<Obstacle, String> CALLED =
             Map.of(
+                    Obstacle.FEW_SLOTS, "",
                     Obstacle.LOGICAL_SLOT, "slot ",
                     Obstacle.PREPARED_TRANSACTION, "prepared transaction ",
                     Obstacle.ORIGIN, "replication origin ",

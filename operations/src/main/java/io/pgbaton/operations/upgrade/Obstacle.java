@@ -13,33 +13,39 @@ public enum Obstacle {
             "set wal_level = logical in each node's postgresql.conf, then: pgbaton restart",
             "select setting from pg_settings where name = 'wal_level' and setting <> 'logical'"),
 
-    /** One for each database, and one to copy the data with. */
+    /**
+     * One for each database, and one to copy the data with. A move that is given up has the
+     * standbys follow through new slots, while they still use their old ones.
+     */
     FEW_SLOTS(
             Scope.CLUSTER,
             Weight.REFUSES,
             "no room for the replication slots that it takes",
-            "raise max_replication_slots on each node, then: pgbaton restart",
+            "raise it on each node, and in the new version's configuration, then: pgbaton restart",
             """
-            select format('%s of %s are free, %s are needed', free, most, needed)
-              from (select current_setting('max_replication_slots')::int as most,
-                           current_setting('max_replication_slots')::int
-                             - (select count(*) from pg_replication_slots) as free,
-                           (select count(*) from pg_database where not datistemplate) + 1 as needed) x
-             where free < needed\
+            select format('max_replication_slots is %s, %s are needed', most, needed)
+              from (select greatest((select count(*) from pg_stat_replication
+                                      where state <> 'backup' and application_name !~ '^pgbaton'),
+                                    (select count(distinct substring(slot_name from '^pgbaton_[0-9]+_(.*)'))
+                                       from pg_replication_slots))) s (standbys),
+                   lateral (select current_setting('max_replication_slots')::int,
+                                   (select count(*) from pg_database where not datistemplate) + greatest(2 * standbys, 1)
+                                     + (select count(*) from pg_replication_slots
+                                         where slot_name !~ '^pgbaton_([0-9]+|upgrade|back)_' and not temporary)) x (most, needed)
+             where most < needed\
             """),
 
     FEW_SENDERS(
             Scope.CLUSTER,
             Weight.REFUSES,
             "no room for the replication connections that it takes",
-            "raise max_wal_senders on each node, then: pgbaton restart",
+            "raise it on each node, and in the new version's configuration, then: pgbaton restart",
             """
-            select format('%s of %s are free, %s are needed', free, most, needed)
+            select format('max_wal_senders is %s, %s are needed', most, needed)
               from (select current_setting('max_wal_senders')::int as most,
-                           current_setting('max_wal_senders')::int
-                             - (select count(*) from pg_stat_replication) as free,
-                           (select count(*) from pg_database where not datistemplate) + 2 as needed) x
-             where free < needed\
+                           (select count(*) from pg_stat_replication where application_name !~ '^pgbaton')
+                             + (select count(*) from pg_database where not datistemplate) + 2 as needed) x
+             where most < needed\
             """),
 
     /** One for each database, on whichever side follows. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * What clients would notice of one side of an upgrade, beside the rows that it gets from the other.
  *
  * @param sums of each thing in the catalogs that has changed since the copy was made, as it is now
- * @param leftOut what has rows that do not go to the other side, or do not arrive on this one
+ * @param leftOut what has rows that do not go to the other side
  * @param written tables that others have written to while it did not serve
  * @param letIn whom its {@code pg_hba.conf} lets in from other hosts
  * @param clients how many it takes at most
@@ -63,9 +63,19 @@ record SchemaChanges(
         List<Difference> found =
                 of(databases, serving, all ? there.map(SchemaChanges::changes) : Optional.empty())
                         .against(follows);
+        for (String database : databases) {
+            names(follower, database, "unsubscribed")
+                    .forEach(
+                            name ->
+                                    found.add(
+                                            new Difference(
+                                                    Difference.Kind.LEFT_OUT, "rows of " + name)));
+        }
         found.addAll(NewObstacles.between(databases, serving, follower));
         if (all) {
-            found.addAll(Templates.between(serving, follower));
+            if (databases.contains(ControlSession.DATABASE)) {
+                found.addAll(Templates.between(serving, follower));
+            }
             Map<String, List<RowProof.Doubt>> doubts = new TreeMap<>();
             for (String database : databases) {
                 doubts.put(database, RowProof.doubts(serving, follower, database));

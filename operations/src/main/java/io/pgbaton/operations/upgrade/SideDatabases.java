@@ -205,18 +205,22 @@ public final class SideDatabases implements AutoCloseable {
         }
     }
 
-    /** Says what its configuration lacks to follow: the server would only begin again and again. */
-    public void requireWorkers() throws NodeException {
-        List<String> lacks =
-                ask(ControlSession.DATABASE, Obstacle.FEW_WORKERS.query()).values().stream()
-                        .map(row -> String.valueOf(row.getFirst()))
-                        .toList();
+    /**
+     * Says what its configuration lacks to follow, and to serve later: the server would only begin
+     * again and again, or fail when clients wait.
+     */
+    public void requireRoom() throws NodeException {
+        List<String> lacks = new ArrayList<>();
+        for (Obstacle few :
+                List.of(Obstacle.FEW_WORKERS, Obstacle.FEW_SLOTS, Obstacle.FEW_SENDERS)) {
+            lacks.addAll(SchemaChanges.column(ask(ControlSession.DATABASE, few.query())));
+        }
         if (!lacks.isEmpty()) {
             throw new NodeException(
                     NodeException.Kind.SQL,
                     null,
-                    "the server that is to follow has too few workers; raise them in its postgresql.conf, and restart it: "
-                            + String.join(", ", lacks));
+                    String.join(", ", lacks)
+                            + "; raise that in postgresql.conf of the new version's servers, and restart them");
         }
     }
 
@@ -242,9 +246,15 @@ public final class SideDatabases implements AutoCloseable {
         }
     }
 
-    /** Why another side should not take the place of this one, as far as rows do not tell. */
-    public List<Difference> against(SideDatabases follower) throws NodeException {
-        Set<String> both = new TreeSet<>(sessions.keySet());
+    /**
+     * Why another side should not take the place of this one, as far as rows do not tell.
+     *
+     * @param databases to look at; what all of them share counts to {@code postgres}
+     */
+    public List<Difference> against(SideDatabases follower, Set<String> databases)
+            throws NodeException {
+        Set<String> both = new TreeSet<>(databases);
+        both.retainAll(sessions.keySet());
         both.retainAll(follower.sessions.keySet());
         return SchemaChanges.between(both, this::askAny, follower::askAny);
     }
@@ -306,13 +316,16 @@ public final class SideDatabases implements AutoCloseable {
         }
     }
 
-    /** Another text after any such change; much quicker to be had. */
-    public String catalogs() throws NodeException {
-        StringBuilder catalogs = new StringBuilder();
-        for (String database : sessions.keySet()) {
-            catalogs.append(ask(database, "select pgbaton_upgrade.catalog()").single()).append(';');
+    /** For each database, a text that is another one after any change of either side's catalogs. */
+    public Map<String, String> catalogs(SideDatabases follower) throws NodeException {
+        Map<String, String> catalogs = new TreeMap<>();
+        for (SideDatabases side : List.of(this, follower)) {
+            for (String database : side.sessions.keySet()) {
+                Rows now = side.ask(database, "select pgbaton_upgrade.catalog()");
+                catalogs.merge(database, now.single() + ";", String::concat);
+            }
         }
-        return catalogs.toString();
+        return catalogs;
     }
 
     /** How its log is archived. */

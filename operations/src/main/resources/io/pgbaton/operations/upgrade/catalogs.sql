@@ -149,8 +149,9 @@ create or replace view pgbaton_upgrade.catalogs as
                       when 'pg_class' then $s$x.relkind <> 't'$s$
                       when 'pg_constraint' then $s$x.contype <> 'n'$s$
                       -- What belongs to an extension, and whose column a sequence is for.
-                      when 'pg_depend' then $s$x.classid <> 'pg_type'::regclass and x.deptype in ('e', 'x') or x.deptype = 'a' and x.refobjsubid > 0
-                        and exists (select from pg_class where oid = x.objid and relkind = 'S')$s$
+                      when 'pg_depend' then $s$x.classid <> 'pg_type'::regclass and x.deptype in ('e', 'x')
+                        or x.classid = 'pg_class'::regclass and x.deptype = 'a' and x.refobjsubid > 0
+                           and x.objid in (select seqrelid from pg_sequence)$s$
                       when 'pg_trigger' then 'not x.tgisinternal'
                       when 'pg_type' then $s$not exists (select from pg_class where oid = x.typrelid and relkind <> 'c')
                         and not exists (select from pg_type where typarray = x.oid)$s$
@@ -168,14 +169,16 @@ declare
 begin
   for c in select * from pgbaton_upgrade.catalogs loop
     return query execute format(
-      'select %1$L::text, k.key, x.xmin::text,
+      'with other as materialized (
+         select x.*, k.key as its_key, x.xmin::text as its_version
+           from %1$I x cross join lateral (select concat_ws('' '', %2$s)) k (key)
+          where (%4$s) and not exists (select from pgbaton_upgrade.remembered r
+                                        where r.catalog = %1$L and r.key = k.key and r.version = x.xmin::text))
+       select %1$L::text, its_key, its_version,
               replace(o.type || '' '' || o.identity, ''membership membership'', ''membership''), pgbaton_upgrade.whole(%3$s),
               jsonb_build_object(%5$s)
-         from %1$I x cross join lateral (select concat_ws('' '', %2$s)) k (key)
-         left join pgbaton_upgrade.remembered r on r.catalog = %1$L and r.key = k.key
-         cross join lateral pg_identify_object(%3$s) o
-        where r.version is distinct from x.xmin::text and %4$s
-          and o.identity !~ ''(^|in publication )(pg_temp|pg_toast|pg_toast_temp|pgbaton_upgrade|pgbaton_back)(_[0-9]+)?\M''
+         from other x cross join lateral pg_identify_object(%3$s) o
+        where o.identity !~ ''(^|in publication )(pg_temp|pg_toast|pg_toast_temp|pgbaton_upgrade|pgbaton_back)(_[0-9]+)?\M''
           and o.identity !~ ''(^| )(on|for) (pg_temp|pgbaton_upgrade)(_[0-9]+)?\.''',
       c.name, c.key, c.object, c.counts, c.texts);
   end loop;
@@ -199,6 +202,7 @@ create or replace function pgbaton_upgrade.known() returns text[]
        and exists (select from pgbaton_upgrade.remembered)
   $$;
 
+-- The rows that were remembered, and are not there or do not count any more: that of a dropped column stays.
 create or replace function pgbaton_upgrade.gone() returns table (catalog text, key text)
   language plpgsql stable set search_path = pg_catalog, pg_temp
   as $$
@@ -208,8 +212,8 @@ begin
   for c in select * from pgbaton_upgrade.catalogs loop
     return query execute format(
       'select r.catalog, r.key from pgbaton_upgrade.remembered r
-         left join (select concat_ws('' '', %s) as key from %I x) p on p.key = r.key
-        where r.catalog = %L and p.key is null', c.key, c.name, c.name);
+         left join (select concat_ws('' '', %s) as key from %I x where %s) p on p.key = r.key
+        where r.catalog = %L and p.key is null', c.key, c.name, c.counts, c.name);
   end loop;
 end $$;
 
@@ -256,17 +260,22 @@ create or replace function pgbaton_upgrade.catalog() returns text
 declare
   schemas constant oid[] := array(select oid from pg_namespace where nspname ~ '^pg_(toast_)?temp_');
   relations constant oid[] := array(select oid from pg_class where relnamespace = any(schemas));
-  sums text := (select string_agg(format('select count(*), sum(xmin::text::bigint) from %I where %s', c.name,
-                                         coalesce(case c.name when 'pg_depend' then $s$deptype in ('e', 'x')$s$ else f.counts end,
-                                                  'true')), ' union all ')
-                  from pgbaton_upgrade.compared c, lateral (
-                    select string_agg(format('%I <> all(%L)', fkcols[1], case pktable when 'pg_class'::regclass
-                                                                                      then relations else schemas end), ' and ')
-                      from pg_get_catalog_foreign_keys()
-                     where fktable = c.oid and pktable in ('pg_class'::regclass, 'pg_namespace'::regclass)
-                       and cardinality(fkcols) = 1 and not is_array) f (counts));
+  sums text := (
+    with lasting as materialized (
+      select fktable, string_agg(format('%I <> all(%L)', fkcols[1], case pktable when 'pg_class'::regclass
+                                                                                 then relations else schemas end), ' and ') as counts
+        from pg_get_catalog_foreign_keys()
+       where pktable in ('pg_class'::regclass, 'pg_namespace'::regclass) and cardinality(fkcols) = 1 and not is_array group by 1)
+    select string_agg(format('select %s as catalog, count(*), sum(xmin::text::bigint) from %I where %s', c.oid, c.name,
+                             coalesce(case c.name when 'pg_depend' then $s$deptype in ('e', 'x')$s$
+                                                  when 'pg_namespace' then format('oid <> all(%L)', schemas)
+                                                  else counts end, 'true')), ' union all ')
+      from pgbaton_upgrade.compared c left join lasting on fktable = c.oid);
 begin
-  execute format('select string_agg(concat(count, '' '', sum), '','') from (%s) s', sums) into sums;
+  execute format('select string_agg(concat(count, '' '', sum), '','' order by catalog) from (%s) s', sums) into sums;
+  if current_database() <> 'postgres' then
+    return sums;
+  end if;
   return concat_ws(' ', sums, array(select transaction from pg_prepared_xacts), array(select roname from pg_replication_origin),
                    array(select slot_name from pg_replication_slots where slot_type = 'logical'));
 end $$;

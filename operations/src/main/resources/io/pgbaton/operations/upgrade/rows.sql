@@ -164,7 +164,7 @@ create or replace function pgbaton_upgrade.doubt(relations text[]) returns void
 -- Has pieces compared again that were not found equal, and tables that are not replicated. The last piece of a table gets
 -- most new rows, and is divided again; all of a table is once it has doubled.
 create or replace function pgbaton_upgrade.again() returns void
-  language sql security definer set search_path = pg_catalog, pg_temp
+  language sql security definer set search_path = pg_catalog, pg_temp set lock_timeout = '1s'
   as $$
     with now as materialized (
       select relation, min(bytes) as first, pg_table_size(to_regclass(relation)) - 8e6 as size
@@ -208,18 +208,23 @@ create or replace function pgbaton_upgrade.anew() returns void
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$ delete from pgbaton_upgrade.pieces $$;
 
--- Tables whose rows do not go from one side to the other: somebody has made them since, or made them anew. A database's
--- the side that follows tells.
+-- Tables whose rows do not go from one side to the other: somebody has made them since, or made them anew.
 create or replace function pgbaton_upgrade.left_out() returns table (name text)
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
-    select t.name from pgbaton_upgrade.tables t
-      left join pg_publication_tables p on pubname ~ '^pgbaton_(upgrade|back)$' and format('%I.%I', schemaname, tablename) = t.name
-     where (p.pubname is null
-            or pgbaton_upgrade.follows() and not exists (select from pg_subscription_rel where srrelid = t.relation))
-       and not t.apart
+    select name from pgbaton_upgrade.tables where not apart
+    except
+    select format('%I.%I', schemaname, tablename) from pg_publication_tables where pubname ~ '^pgbaton_(upgrade|back)$'
+  $$;
+
+-- Of the side that follows: the tables and databases that take no changes.
+create or replace function pgbaton_upgrade.unsubscribed() returns table (name text)
+  language sql security definer set search_path = pg_catalog, pg_temp
+  as $$
+    select name from pgbaton_upgrade.tables t
+     where not apart and not exists (select from pg_subscription_rel where srrelid = t.relation)
     union
     select 'database ' || quote_ident(datname) from pg_database d
-     where datallowconn and not datistemplate and current_database() = 'postgres' and pgbaton_upgrade.follows()
+     where datallowconn and not datistemplate and current_database() = 'postgres'
        and not exists (select from pg_subscription where subdbid = d.oid and subname ~ '^pgbaton_(upgrade|back)$')
   $$;
