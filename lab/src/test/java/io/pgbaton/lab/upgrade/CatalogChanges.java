@@ -115,7 +115,6 @@ final class CatalogChanges {
             alter default privileges grant select on tables to reader
             grant set on parameter log_statement to reader
             grant reader to writer with admin option
-            alter role reader password 'another'
             alter role reader connection limit 3
             alter role writer in database orders set work_mem = '2MB'
             alter database orders set lock_timeout = '1h'

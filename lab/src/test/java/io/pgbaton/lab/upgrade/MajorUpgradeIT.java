@@ -312,7 +312,7 @@ class MajorUpgradeIT {
         superuser("delete from jobs; update only ledger set note = null where id = 1;");
     }
 
-    /** Each of them would have kept it from beginning, and no comparison finds it. */
+    /** No catalog has them, or both sides have made the same change. */
     @Test
     @Order(6)
     void shouldNameWhatHasComeToStandAgainstIt() {
@@ -321,6 +321,7 @@ class MajorUpgradeIT {
                 """
                 create trigger twice before update on paid for each row execute function suppress_redundant_updates_trigger();
                 alter table paid enable always trigger twice;
+                alter role clerk password 'the same on both';
                 """);
 
         // Then
@@ -331,6 +332,7 @@ class MajorUpgradeIT {
                 begin; insert into format values ('[0-9]+'); prepare transaction 'its own';
                 """,
                 "always enabled twice on public.paid in orders",
+                "password of role clerk",
                 "large object 4711 in orders",
                 "replication origin copier",
                 "slot warehouse of database orders",
@@ -341,6 +343,13 @@ class MajorUpgradeIT {
                 select lo_unlink(4711), pg_replication_origin_drop('copier'), pg_drop_replication_slot('warehouse');
                 """);
         onBothSides("drop trigger twice on paid;");
+        onTheOtherSide(
+                on(
+                        LAB.topology().primary(),
+                        """
+                        \\pset tuples_only on
+                        select format('alter role %I password %L;', rolname, rolpassword) from pg_authid where rolname = 'clerk';
+                        """));
     }
 
     /** What both versions note in other words is the same change all the same. */

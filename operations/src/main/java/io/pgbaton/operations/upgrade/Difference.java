@@ -21,6 +21,8 @@ public record Difference(Kind kind, String name) {
     enum Kind {
         CHANGED(
                 "only one side has these changes, which are not replicated: %s; make them on the other one, too (major-upgrade.md#changes-meanwhile)"),
+        PASSWORD(
+                "each side has another secret for these, and a pool that knows one of them would be kept out: %s; copy it to the other side (major-upgrade.md#passwords)"),
         LEFT_OUT(
                 "these are not replicated: %s; drop them on both sides, or begin the upgrade again"),
         WRITTEN(
@@ -31,8 +33,7 @@ public record Difference(Kind kind, String name) {
                 "not known yet to be the same on both sides: %s; wait until they are compared (pgbaton major-upgrade status)"),
         UNSEEN(
                 "pgbaton cannot compare these: %s; see yourself that both sides have the same there"),
-        OBSTACLE(
-                "these have come since the upgrade began, and stand against it: %s (major-upgrade.md#what-stands-against-it)"),
+        OBSTACLE("these stand against it now: %s (major-upgrade.md#what-stands-against-it)"),
         KEPT_OUT(
                 "clients would be kept out, since the other side's pg_hba.conf has no line for: %s"),
         TOO_SMALL("the other side would take fewer clients: %s");

@@ -6,54 +6,64 @@ import io.pgbaton.operations.upgrade.Obstacle.Scope;
 import io.pgbaton.operations.upgrade.SchemaChanges.Question;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 
 /**
- * What would have kept an upgrade from beginning, and has come since. No comparison finds it: it is
+ * What would have kept an upgrade from beginning, and is there now. No comparison finds it: it is
  * in no catalog, or both sides have it.
  */
 final class NewObstacles {
 
-    /** What each of its kind is called, before its name. */
-    private static final Map<Obstacle, String> CALLED =
-            Map.of(
-                    Obstacle.FEW_SLOTS, "",
-                    Obstacle.LOGICAL_SLOT, "slot ",
-                    Obstacle.PREPARED_TRANSACTION, "prepared transaction ",
-                    Obstacle.ORIGIN, "replication origin ",
-                    Obstacle.SUBSCRIPTION, "rows from subscription ",
-                    Obstacle.FIRES_ALWAYS, "always enabled ",
-                    Obstacle.GENERATED_KEY, "generated key column ");
+    /**
+     * One that is looked for.
+     *
+     * @param called what each of its kind is called, around its name
+     */
+    private record Sought(Obstacle obstacle, String called) {}
+
+    private static final List<Sought> ON_BOTH =
+            List.of(
+                    new Sought(Obstacle.PREPARED_TRANSACTION, "prepared transaction %s"),
+                    new Sought(Obstacle.ORIGIN, "replication origin %s"),
+                    new Sought(Obstacle.SUBSCRIPTION, "rows from subscription %s"),
+                    new Sought(Obstacle.FIRES_ALWAYS, "always enabled %s"),
+                    new Sought(Obstacle.GENERATED_KEY, "generated key column %s"));
+
+    /** A logical slot on the other side is where its reader needs it. */
+    private static final List<Sought> ON_THE_SERVING =
+            List.of(
+                    new Sought(Obstacle.LOGICAL_SLOT, "slot %s"),
+                    new Sought(Obstacle.FEW_SLOTS, "%s on the side that serves"));
+
+    private static final List<Sought> ON_THE_FOLLOWER =
+            List.of(
+                    new Sought(Obstacle.FEW_SLOTS, "%s on the side that does not serve"),
+                    new Sought(Obstacle.FEW_SENDERS, "%s on the side that does not serve"));
 
     private NewObstacles() {}
 
-    /**
-     * Those of both sides. But a slot on the side that is to serve is where its reader needs it.
-     */
+    /** Those of both sides. */
     static List<Difference> between(
             Collection<String> databases, Question serving, Question follower)
             throws NodeException {
-        List<Difference> found = new ArrayList<>();
-        for (Obstacle obstacle : EnumSet.copyOf(CALLED.keySet())) {
-            Collection<String> where =
-                    obstacle.asked(Scope.CLUSTER) ? List.of(ControlSession.DATABASE) : databases;
-            for (String database : where) {
-                found.addAll(of(obstacle, serving, database));
-                if (obstacle != Obstacle.LOGICAL_SLOT) {
-                    found.addAll(of(obstacle, follower, database));
-                }
-            }
-        }
+        List<Difference> found = new ArrayList<>(of(ON_BOTH, serving, databases));
+        found.addAll(of(ON_THE_SERVING, serving, databases));
+        found.addAll(of(ON_BOTH, follower, databases));
+        found.addAll(of(ON_THE_FOLLOWER, follower, databases));
         return found;
     }
 
-    private static List<Difference> of(Obstacle obstacle, Question side, String database)
-            throws NodeException {
-        return SchemaChanges.column(side.ask(database, obstacle.query())).stream()
-                .map(name -> SchemaChanges.in(database, CALLED.get(obstacle) + name))
-                .map(name -> new Difference(Difference.Kind.OBSTACLE, name))
-                .toList();
+    private static List<Difference> of(
+            List<Sought> all, Question side, Collection<String> databases) throws NodeException {
+        List<Difference> found = new ArrayList<>();
+        for (Sought sought : all) {
+            boolean once = sought.obstacle().asked(Scope.CLUSTER);
+            for (String database : once ? List.of(ControlSession.DATABASE) : databases) {
+                SchemaChanges.column(side.ask(database, sought.obstacle().query())).stream()
+                        .map(name -> SchemaChanges.in(database, sought.called().formatted(name)))
+                        .forEach(name -> found.add(new Difference(Difference.Kind.OBSTACLE, name)));
+            }
+        }
+        return found;
     }
 }

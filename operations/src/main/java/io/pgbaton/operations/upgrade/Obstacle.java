@@ -29,7 +29,7 @@ public enum Obstacle {
                                     (select count(distinct substring(slot_name from '^pgbaton_[0-9]+_(.*)'))
                                        from pg_replication_slots))) s (standbys),
                    lateral (select current_setting('max_replication_slots')::int,
-                                   (select count(*) from pg_database where not datistemplate) + greatest(2 * standbys, 1)
+                                   (select count from carried) + greatest(2 * standbys, 1)
                                      + (select count(*) from pg_replication_slots
                                          where slot_name !~ '^pgbaton_([0-9]+|upgrade|back)_' and not temporary)) x (most, needed)
              where most < needed\
@@ -44,7 +44,7 @@ public enum Obstacle {
             select format('max_wal_senders is %s, %s are needed', most, needed)
               from (select current_setting('max_wal_senders')::int as most,
                            (select count(*) from pg_stat_replication where application_name !~ '^pgbaton')
-                             + (select count(*) from pg_database where not datistemplate) + 2 as needed) x
+                             + (select count from carried) + 2 as needed) x
              where most < needed\
             """),
 
@@ -307,6 +307,14 @@ public enum Obstacle {
                                     and d.deptype = 'e'))
             """;
 
+    /** How many databases go over: one that was created after the start does not. */
+    private static final String CARRIED =
+            """
+            with carried (count) as (
+              select coalesce(nullif(count(distinct database), 0), (select count(*) from pg_database where not datistemplate))
+                from pg_replication_slots where slot_name ~ '^pgbaton_(upgrade|back)_[0-9]+$')
+            """;
+
     /** What a question is put to. */
     enum Scope {
         /** One database for all. */
@@ -360,6 +368,7 @@ public enum Obstacle {
     /** Has a row for each thing that is concerned, by name. */
     String query() {
         return (names.contains("tables t") || names.contains("from tables") ? TABLES : "")
+                + (names.contains("from carried") ? CARRIED : "")
                 + "select name from ("
                 + names
                 + ") found (name) order by 1";

@@ -74,6 +74,7 @@ record SchemaChanges(
         found.addAll(NewObstacles.between(databases, serving, follower));
         if (all) {
             if (databases.contains(ControlSession.DATABASE)) {
+                found.addAll(passwords(serving, follower));
                 found.addAll(Templates.between(serving, follower));
             }
             Map<String, List<RowProof.Doubt>> doubts = new TreeMap<>();
@@ -84,6 +85,27 @@ record SchemaChanges(
         }
         Set<String> named = new TreeSet<>();
         return found.stream().filter(difference -> named.add(difference.name())).toList();
+    }
+
+    /** Of the roles that both sides have. */
+    private static List<Difference> passwords(Question serving, Question follower)
+            throws NodeException {
+        String query = "select name, sum from pgbaton_upgrade.passwords()";
+        Map<String, String> here = byName(serving.ask(ControlSession.DATABASE, query));
+        Map<String, String> there = byName(follower.ask(ControlSession.DATABASE, query));
+        return unequal(here, there).stream()
+                .filter(name -> here.containsKey(name) && there.containsKey(name))
+                .map(name -> new Difference(Difference.Kind.PASSWORD, name))
+                .toList();
+    }
+
+    /** Its last column by its first one; empty for null. */
+    static Map<String, String> byName(Rows rows) {
+        Map<String, String> sums = new TreeMap<>();
+        for (List<@Nullable String> row : rows.values()) {
+            sums.put(String.valueOf(row.getFirst()), Objects.requireNonNullElse(row.getLast(), ""));
+        }
+        return sums;
     }
 
     /** Whether both sides know how they were when they were alike. */
@@ -115,10 +137,8 @@ record SchemaChanges(
         List<String> leftOut = new ArrayList<>();
         List<String> written = new ArrayList<>();
         for (String database : databases) {
-            for (List<@Nullable String> row :
-                    side.ask(database, changes.orElse(EARLIER)).values()) {
-                sums.put(in(database, row.getFirst()), String.valueOf(row.getLast()));
-            }
+            byName(side.ask(database, changes.orElse(EARLIER)))
+                    .forEach((name, sum) -> sums.put(in(database, name), sum));
             leftOut.addAll(names(side, database, "left_out"));
             written.addAll(names(side, database, "strangers"));
         }

@@ -2,16 +2,13 @@ package io.pgbaton.operations.upgrade;
 
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Sql;
 import io.pgbaton.operations.upgrade.Difference.Kind;
 import io.pgbaton.operations.upgrade.SchemaChanges.Question;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The databases that new ones are copied from. Whoever stays connected there stops {@code create
@@ -29,9 +26,6 @@ final class Templates {
             "select datname from pg_database where datallowconn and datistemplate order by 1";
 
     private static final String ALL = "select datname from pg_database where datallowconn";
-
-    /** What a table has in place of a hash where it is too large to have one. */
-    private static final String UNKNOWN = "?";
 
     private Templates() {}
 
@@ -89,7 +83,7 @@ final class Templates {
                     String name = RowProof.name(database, table);
                     // One that the other side lacks is named as a change of the catalogs.
                     String other = there.getOrDefault(table, sum);
-                    if (sum.equals(UNKNOWN) || other.equals(UNKNOWN)) {
+                    if (sum.isEmpty() || other.isEmpty()) {
                         found.add(new Difference(Kind.UNSEEN, name));
                     } else if (!sum.equals(other)) {
                         found.add(new Difference(Kind.CHANGED, name));
@@ -108,15 +102,8 @@ final class Templates {
 
     private static Map<String, String> sums(Question side, String database, String function)
             throws NodeException {
-        Rows rows = side.ask(database, "select name, sum from " + SCHEMA + "." + function);
-        Map<String, String> sums = new TreeMap<>();
-        rows.values()
-                .forEach(
-                        row ->
-                                sums.put(
-                                        String.valueOf(row.getFirst()),
-                                        Objects.requireNonNullElse(row.getLast(), UNKNOWN)));
-        return sums;
+        return SchemaChanges.byName(
+                side.ask(database, "select name, sum from " + SCHEMA + "." + function));
     }
 
     private static void write(Question side, String database, String statement)

@@ -77,9 +77,9 @@ create or replace view pgbaton_upgrade.catalogs as
       from pgbaton_upgrade.compared c join pg_attribute a on a.attrelid = c.oid and a.attnum > 0
       left join keys one on one.fktable = c.oid and one.fkcols = array[a.attname::text]
       left join keys two on two.fktable = c.oid and two.fkcols[2] = a.attname and two.is_array
-           -- What VACUUM, ANALYZE and REINDEX write, where things lie, and what other columns tell as well.
+           -- What VACUUM, ANALYZE and REINDEX write, where things lie, what other columns tell as well, and passwords.
      where a.attname !~ '^(oid|rel(filenode|pages|tuples|all.*|frozenxid|minmxid|rewrite|toastrelid|has.*|natts|checks|type))$'
-       and a.attname !~ '^(dat(frozenxid|minmxid|collversion|hasloginevt)|collversion|indcheckxmin|subskiplsn|typarray)$'
+       and a.attname !~ '^(dat(frozenxid|minmxid|collversion|hasloginevt)|collversion|indcheckxmin|subskiplsn|typarray|rolpassword)$'
        and a.attname !~ '^((att|con)(inhcount|islocal)|att(num|cacheoff|hasmissing|missingval|hasdef)|adnum|(con|tg)parentid)$'
   ), texts as (
     select catalog, relname, attnum, attname,
@@ -218,7 +218,7 @@ begin
 end $$;
 
 -- What is otherwise than it was remembered, with a hash of how it is now, as far as both versions know it: changes that
--- were made on both sides have the same. Of a password only that it was changed: its hash has a random part.
+-- were made on both sides have the same.
 create or replace function pgbaton_upgrade.changes(known text[]) returns table (name text, sum text)
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -231,7 +231,7 @@ create or replace function pgbaton_upgrade.changes(known text[]) returns table (
     ), changed as (
       select p.name, p.whole,
              (select string_agg(concat(s.key, ' ', s.value), ' ' order by s.key) from jsonb_each_text(p.state) s
-               where p.catalog || '.' || s.key = any(known) and s.key <> 'rolpassword') as text
+               where p.catalog || '.' || s.key = any(known)) as text
         from present p where not exists (select from before b where b.name = p.name and b.sum = p.sum)
       union all
       select b.name, b.whole, null

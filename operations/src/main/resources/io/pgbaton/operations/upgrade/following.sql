@@ -154,3 +154,8 @@ create or replace function pgbaton_upgrade.told(doubted text[], forgiven text[])
     update pgbaton_upgrade.written set doubtful = false where name = any(doubted);
     delete from pgbaton_upgrade.written where name = any(forgiven);
   $$;
+
+-- Each side salts a new password otherwise, and a pool that has the secret of one of them does not get in at the other.
+create or replace function pgbaton_upgrade.passwords() returns table (name text, sum text)
+  language sql stable security definer set search_path = pg_catalog, pg_temp
+  as $$ select 'password of role ' || quote_ident(rolname), pgbaton_upgrade.hash(coalesce(rolpassword, '')) from pg_authid $$;

@@ -7,5 +7,5 @@ create or replace function pgbaton_upgrade.contents() returns table (name text, 
                       then pgbaton_upgrade.sum_of(relation, 'true') end
       from pgbaton_upgrade.tables
     union all
-    select format('%I.%I', schemaname, sequencename), concat(last_value) from pg_sequences
+    select format('%I.%I', schemaname, sequencename), concat('at ', last_value) from pg_sequences
   $$;

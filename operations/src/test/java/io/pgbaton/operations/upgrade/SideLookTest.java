@@ -183,7 +183,7 @@ class SideLookTest {
                 @Override
                 public Rows query(String sql, Duration within) {
                     asked.add(sql);
-                    if (sql.contains("pg_replication_slots")) {
+                    if (sql.contains("confirmed_flush_lsn")) {
                         return new Rows(
                                 List.of(
                                         "database",
@@ -194,7 +194,7 @@ class SideLookTest {
                                         "confirmed"),
                                 slots);
                     }
-                    if (sql.contains("pg_stat_replication")) {
+                    if (sql.startsWith("select application_name")) {
                         return new Rows(List.of("application_name"), standbys);
                     }
                     if (sql.contains("to_regprocedure") || sql.contains("known()")) {
