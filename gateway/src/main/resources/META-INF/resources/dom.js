@@ -32,7 +32,7 @@ export function drawing(tag, ...children) {
 }
 
 /**
- * The same with attributes.
+ * Gives an element these attributes, and returns it.
  * @param {!Element} made
  * @param {!Object<string, string>} attributes
  * @return {!Element}
