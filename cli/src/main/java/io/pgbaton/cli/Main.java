@@ -13,6 +13,7 @@ import io.pgbaton.cli.keys.KeysCommand;
 import io.pgbaton.cli.node.NodeCommand;
 import io.pgbaton.cli.receivers.ReceiversCommand;
 import io.pgbaton.cli.restart.RestartCommand;
+import io.pgbaton.cli.site.SiteCommand;
 import io.pgbaton.cli.status.StatusCommand;
 import io.pgbaton.cli.switchover.SwitchoverCommand;
 import io.pgbaton.cli.upgrade.MajorUpgradeCommand;
@@ -108,6 +109,7 @@ public final class Main {
         commands.put("drill", () -> DrillCommand.line(top));
         commands.put("restore", () -> new RestoreCommand(top));
         commands.put("major-upgrade", () -> MajorUpgradeCommand.line(top));
+        commands.put("site", () -> SiteCommand.line(top));
         commands.put("receivers", () -> ReceiversCommand.line(top));
         commands.put("keys", () -> KeysCommand.line(top));
         commands.put("node", () -> NodeCommand.line(top));

@@ -18,21 +18,30 @@ public final class TypedConfirmation {
      * @throws Trouble where it is another name, or nobody is there
      */
     public void require(Pgbaton top, String cluster) {
+        require(top, confirm, "cluster", cluster);
+    }
+
+    /**
+     * Has the name of something typed.
+     *
+     * @param given what {@code --confirm} says; null: it is asked for
+     * @param of what it is the name of
+     * @throws Trouble where it is another name, or nobody is there
+     */
+    public static void require(Pgbaton top, @Nullable String given, String of, String name) {
         String typed =
-                confirm != null
-                        ? confirm
+                given != null
+                        ? given
                         : top.external()
-                                .typed("Type the cluster's name to go on: ")
+                                .typed("Type the " + of + "'s name to go on: ")
                                 .orElseThrow(
                                         () ->
                                                 new Trouble(
-                                                        "nobody sits at a terminal to type the"
-                                                                + " cluster's name; say --confirm "
-                                                                + cluster));
-        if (!typed.equals(cluster)) {
+                                                        "nobody sits at a terminal to type the %s's name; say --confirm %s"
+                                                                .formatted(of, name)));
+        if (!typed.equals(name)) {
             throw new Trouble(
-                    "\"%s\" is not the cluster's name, %s; nothing was done"
-                            .formatted(typed, cluster));
+                    "\"%s\" is not the %s's name, %s; nothing was done".formatted(typed, of, name));
         }
     }
 }

@@ -128,6 +128,7 @@ public final class Declarations {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

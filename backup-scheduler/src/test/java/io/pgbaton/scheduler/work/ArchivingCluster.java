@@ -116,6 +116,7 @@ final class ArchivingCluster {
                 null,
                 null,
                 null,
-                upgrade == null ? null : new Versioned<>(upgrade, 1, 1));
+                upgrade == null ? null : new Versioned<>(upgrade, 1, 1),
+                null);
     }
 }

@@ -3,6 +3,7 @@ package io.pgbaton.cli.apply;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.operations.apply.AdoptionEnd;
 import java.time.Duration;
@@ -12,11 +13,13 @@ import java.util.TreeMap;
 final class AdoptionOutput {
 
     private final Pgbaton top;
+    private final ClusterSpec spec;
     private final String cluster;
 
-    AdoptionOutput(Pgbaton top, String cluster) {
+    AdoptionOutput(Pgbaton top, ClusterSpec spec) {
         this.top = top;
-        this.cluster = cluster;
+        this.spec = spec;
+        this.cluster = spec.name();
     }
 
     /** That it is waited for. */
@@ -44,6 +47,13 @@ final class AdoptionOutput {
     private int adopted(Topology topology) {
         if (top.json()) {
             top.printJson(topology);
+            return 0;
+        }
+        if (spec.isFar(topology.primary())) {
+            top.out()
+                    .println(
+                            "cluster %s follows the other site: epoch %s, primary %s; see pgbaton site status"
+                                    .formatted(cluster, topology.epoch(), topology.primary()));
             return 0;
         }
         top.out()

@@ -5,9 +5,11 @@ import io.pgbaton.cli.FileText;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Trouble;
 import io.pgbaton.cli.backup.ArchiveReport;
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.DocumentKind;
 import io.pgbaton.cluster.spec.Documents;
+import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.cluster.spec.UnusablePasswordFile;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.adoption.AdoptionPlan;
@@ -88,6 +90,13 @@ public final class ApplyCommand implements Callable<Integer> {
                             + " since.")
     private @Nullable String tool;
 
+    @Option(
+            names = "--site",
+            paramLabel = "NAME",
+            description =
+                    "Of a cluster with two sites: the one whose etcd this is. Needed the first time (docs/sites.md).")
+    private @Nullable String site;
+
     public ApplyCommand(Pgbaton top) {
         this.top = top;
     }
@@ -135,7 +144,8 @@ public final class ApplyCommand implements Callable<Integer> {
                             + named
                             + "; leave --cluster out or name the right file");
         }
-        ClusterFile wanted = tool == null ? declared : declared.by(tool);
+        ClusterFile placed = site == null ? declared : declared.at(site);
+        ClusterFile wanted = tool == null ? placed : placed.by(tool);
         try (Store store = top.store()) {
             return switch (wanted.check(store, recover)) {
                 case Refused refused -> throw new Trouble(refused.told());
@@ -178,7 +188,7 @@ public final class ApplyCommand implements Callable<Integer> {
             report(cluster, "stored", changes, "; watch it: pgbaton status -c " + cluster);
             return 0;
         }
-        AdoptionOutput output = new AdoptionOutput(top, cluster);
+        AdoptionOutput output = new AdoptionOutput(top, admitted.spec());
         output.waits();
         AdoptionWait adoption = new AdoptionWait(store, cluster, this::now, top.external()::sleep);
         return output.end(adoption.until(revision.getAsLong(), recover != null, wait), wait);
@@ -200,6 +210,19 @@ public final class ApplyCommand implements Callable<Integer> {
         if (spec.engine() == ClusterSpec.Engine.PATRONI) {
             String advice = "; nothing is changed on Patroni's nodes";
             report(spec.name(), "would be followed", List.of(), advice);
+            return 0;
+        }
+        Sites sites = spec.sites();
+        if (sites != null && !sites.owns(Epoch.FIRST) && recover == null) {
+            report(
+                    spec.name(),
+                    "would be stored",
+                    List.of(),
+                    "; site "
+                            + sites.here()
+                            + " would follow site "
+                            + sites.other()
+                            + ", and whether it can is not known before");
             return 0;
         }
         AdoptionPlan plan = plan(admitted);

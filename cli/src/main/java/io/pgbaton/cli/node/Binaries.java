@@ -82,6 +82,38 @@ final class Binaries {
     }
 
     /**
+     * What a node answers the replication role, columns apart by {@code |}; empty where it does
+     * not.
+     */
+    Optional<String> select(String sql, ClusterSpec.Node node, ClusterSpec spec) {
+        return output(
+                List.of(
+                        program("psql"),
+                        "--no-psqlrc",
+                        "--no-align",
+                        "--tuples-only",
+                        "--command=" + sql,
+                        connection(spec, node) + " dbname=postgres"));
+    }
+
+    /**
+     * Copies data with all that links in them lead to, and has that on the disk; without taking
+     * room where the file system can.
+     */
+    boolean copy(Path data, Path to) {
+        return run(
+                        List.of(
+                                "cp",
+                                "-R",
+                                "-L",
+                                "-p",
+                                "--reflink=auto",
+                                data.toString(),
+                                to.toString()))
+                && run(List.of("sync", "-f", to.toString()));
+    }
+
+    /**
      * Has the source keep WAL for a standby from now on, whatever it kept before. A slot that is
      * lost stays so, and would be of no use to the copy either.
      */

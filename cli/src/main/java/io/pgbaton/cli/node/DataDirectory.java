@@ -2,6 +2,7 @@ package io.pgbaton.cli.node;
 
 import io.pgbaton.backup.CopyMark;
 import io.pgbaton.cli.Trouble;
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Restoration;
@@ -183,6 +184,11 @@ final class DataDirectory {
         for (Path folder : List.of(work, before, copy, made, kept)) {
             delete(folder);
         }
+    }
+
+    /** Where a copy stays of what the node had when its site served last, in this epoch. */
+    Path keptOf(Epoch epoch) {
+        return relocation.of("kept-" + epoch);
     }
 
     /** Where the data stand that a copy has taken the place of. */

@@ -3,6 +3,7 @@ package io.pgbaton.cli.node;
 import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
+import io.pgbaton.cluster.domain.SiteRecord;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterSnapshot;
@@ -11,14 +12,21 @@ import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.operations.orders.DeclaredNodes;
 import io.pgbaton.operations.orders.RunByPatroni;
 import io.pgbaton.operations.rejoin.Preparation;
+import io.pgbaton.operations.rejoin.SitePreparation;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the store says in one revision, and what is to be done with a node by it. Topology and
  * journal from before and after a seal would make the old primary the primary.
+ *
+ * @param left where another site has left the line that the node may still be on; null: none has
  */
-record PreparationPlan(ClusterSpec spec, Preparation.Known known, Preparation preparation) {
+record PreparationPlan(
+        ClusterSpec spec,
+        Preparation.Known known,
+        Preparation preparation,
+        SiteRecord.@Nullable Left left) {
 
     /**
      * Decides by what was read.
@@ -27,7 +35,10 @@ record PreparationPlan(ClusterSpec spec, Preparation.Known known, Preparation pr
      * @param node what is known of the node itself, by the cluster file that is in force
      */
     static PreparationPlan at(
-            ClusterSnapshot keys, String name, Function<ClusterSpec, Preparation.Node> node) {
+            ClusterSnapshot keys,
+            String name,
+            Function<ClusterSpec, Preparation.Node> node,
+            SiteTurn turn) {
         String cluster = keys.cluster();
         ClusterSpec spec =
                 keys.declared()
@@ -41,7 +52,14 @@ record PreparationPlan(ClusterSpec spec, Preparation.Known known, Preparation pr
                         value(keys, Key.recovery(cluster)),
                         value(keys, Key.refusal(cluster)),
                         keys.values(Key.epochsPrefix(cluster), EpochRecord.class));
-        return new PreparationPlan(spec, known, Preparation.of(node.apply(spec), known));
+        Preparation.Node own = node.apply(spec);
+        Preparation usual = Preparation.of(own, known);
+        if (spec.sites() == null) {
+            return new PreparationPlan(spec, known, usual, null);
+        }
+        SitePreparation sites = new SitePreparation(spec, known, value(keys, Key.site(cluster)));
+        return new PreparationPlan(
+                spec, known, turn.amend(sites, usual, own), sites.left(name).orElse(null));
     }
 
     /** Whether there is a primary on record. */

@@ -4,6 +4,7 @@ import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteRecord;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -79,6 +80,13 @@ final class PrepareCommand implements Callable<Integer> {
                             + " deleted (default: as rejoin.reclone of the cluster file says).")
     private boolean reclone;
 
+    @Option(
+            names = "--discard",
+            description =
+                    "Keep no copy of data that have commits from before the other site took the writes (docs/sites.md).")
+    private boolean discard;
+
+    private @Nullable SiteTurn site;
     private String told = "";
     private String silence = NO_ETCD;
     private Rejoin.@Nullable Lost lost;
@@ -263,11 +271,19 @@ final class PrepareCommand implements Callable<Integer> {
                                             node,
                                             directory.promise(),
                                             directory.standby(),
-                                            mayReclone(spec))));
+                                            mayReclone(spec)),
+                            site(directory)));
         } catch (StoreUnavailable e) {
             silence = silence(e);
             return Optional.empty();
         }
+    }
+
+    private SiteTurn site(DataDirectory directory) {
+        if (site == null) {
+            site = new SiteTurn(node, directory, new Binaries(bin), this::tell);
+        }
+        return site;
     }
 
     /** Looks again; empty where this is not what is to be done any more. */
@@ -313,11 +329,16 @@ final class PrepareCommand implements Callable<Integer> {
         directory.takeAway();
         OldPrimaryData old =
                 new OldPrimaryData(node, directory.work(), directory.volumes(), new Binaries(bin));
+        SiteRecord.Left left = plan.left();
         if (lost == null) {
             // Once: after a rewind it is gone.
-            lost = old.lost(plan.known(), follow).orElse(null);
+            lost =
+                    (left == null ? old.lost(plan.known(), follow) : site(directory).lost(left))
+                            .orElse(null);
             tell("gives up what only it has: " + (lost == null ? "not known" : lost));
         }
+        Optional<Path> kept =
+                left == null ? Optional.empty() : site(directory).keep(left, lost, discard);
         Optional<Rejoin.How> replaced = old.replace(follow, spec, mayReclone(spec));
         if (replaced.isEmpty()) {
             tell(noAnswer(primary));
@@ -330,7 +351,16 @@ final class PrepareCommand implements Callable<Integer> {
         List<DataDirectory.Setting> settings = new ArrayList<>(settings(spec, follow));
         settings.addAll(raised(directory.work()));
         directory.putBack(settings);
-        record(store, new Rejoin(node, epoch, how, lost, now(), false));
+        record(
+                store,
+                new Rejoin(
+                        node,
+                        epoch,
+                        how,
+                        lost,
+                        now(),
+                        false,
+                        kept.map(Path::toString).orElse(null)));
         tell(how.label() + "; starts as a standby of " + primary);
         return true;
     }

@@ -10,6 +10,7 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.operations.orders.RunByPatroni;
+import io.pgbaton.operations.orders.SiteOrders;
 import io.pgbaton.operations.upgrade.UpgradeSurvey;
 
 /**
@@ -35,6 +36,7 @@ record ServingSide(ClusterSpec spec, String yaml, String primary, UpgradeSurvey 
                 declared.read()
                         .orElseThrow(() -> new Trouble("cluster " + cluster + " has no file"));
         RunByPatroni.refuse(spec, INSTEAD);
+        SiteOrders.refuseAtTwo(spec, "a major upgrade");
         String primary =
                 store.get(Key.topology(cluster))
                         .map(Versioned::value)

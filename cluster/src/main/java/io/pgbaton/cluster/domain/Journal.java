@@ -47,6 +47,18 @@ public record Journal(
     /** The step of an epoch that was given up before anybody was sent to its candidate. */
     public static final String UNFOLLOWED = "unfollowed";
 
+    /** The step from which the other site may have the word to serve. */
+    public static final String GIVING = "giving";
+
+    /** The step after which the other site cannot take that word any more. */
+    public static final String KEPT = "kept";
+
+    /** The step of a site that has paused its pools, and waits for the word to serve. */
+    public static final String AWAITING = "awaiting";
+
+    /** The step from which that site promotes. */
+    public static final String TAKING = "taking";
+
     /** Why the write role moves. */
     public enum Kind {
         FAILOVER,
@@ -162,13 +174,26 @@ public record Journal(
      * candidate then, or ever will be.
      */
     public boolean unfollowed() {
-        return phase == RecoveryPhase.ABANDONED
-                && steps.stream().anyMatch(step -> step.name().equals(UNFOLLOWED));
+        return phase == RecoveryPhase.ABANDONED && has(UNFOLLOWED);
     }
 
     /** Whether somebody ordered it, who may have stood for voters that proved nothing. */
     public boolean ordered() {
-        return steps.stream().anyMatch(step -> step.name().equals(ORDERED));
+        return has(ORDERED);
+    }
+
+    /** Whether the other site may take the writes: nobody here may get them. */
+    public boolean gives() {
+        return has(GIVING) && !has(KEPT);
+    }
+
+    /** Whether nothing is done in it but to wait for the other site's word. */
+    public boolean awaits() {
+        return has(AWAITING) && !has(TAKING);
+    }
+
+    private boolean has(String name) {
+        return steps.stream().anyMatch(step -> step.name().equals(name));
     }
 
     /** Why it was given up, as far as a step of this name says so. */

@@ -10,9 +10,22 @@ import org.jspecify.annotations.Nullable;
  * @param epoch the epoch that it came back into
  * @param lost what its log had that the sealed line has not; null: could not be found out
  * @param told whether the decider has told it
+ * @param kept the folder with its data from before, where its site was replaced; null: none, or
+ *     somebody has said that they were seen to
  */
 public record Rejoin(
-        String node, Epoch epoch, How how, @Nullable Lost lost, Instant at, boolean told) {
+        String node,
+        Epoch epoch,
+        How how,
+        @Nullable Lost lost,
+        Instant at,
+        boolean told,
+        @Nullable String kept) {
+    /** Of a node that has kept nothing. */
+    public Rejoin(
+            String node, Epoch epoch, How how, @Nullable Lost lost, Instant at, boolean told) {
+        this(node, epoch, how, lost, at, told, null);
+    }
 
     /** What became of the old data. */
     public enum How {
@@ -48,6 +61,11 @@ public record Rejoin(
     }
 
     public Rejoin asTold() {
-        return new Rejoin(node, epoch, how, lost, at, true);
+        return new Rejoin(node, epoch, how, lost, at, true, kept);
+    }
+
+    /** This record once somebody has seen to what was kept. */
+    public Rejoin seenTo() {
+        return new Rejoin(node, epoch, how, lost, at, told, null);
     }
 }

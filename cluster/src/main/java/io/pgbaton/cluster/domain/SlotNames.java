@@ -9,6 +9,11 @@ import java.util.Locale;
  */
 public final class SlotNames {
 
+    /**
+     * Keeps WAL for the other site on each node of the site that serves, whoever is primary next.
+     */
+    public static final String OTHER_SITE = "pgbaton_site";
+
     private SlotNames() {}
 
     /** The slot that a node uses to follow this epoch's primary. */

@@ -2,11 +2,13 @@ package io.pgbaton.cluster.spec;
 
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.cluster.domain.Epoch;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param patroni where Patroni keeps what it knows; null with every other engine
  * @param backup null: pgbaton takes no backups of it
  * @param reads whom the door for reads leads to
+ * @param sites null: there is one; else {@code nodes} and {@code pools} are those of the site here
  */
 public record ClusterSpec(
         String name,
@@ -31,7 +34,8 @@ public record ClusterSpec(
         List<Pool> pools,
         @Nullable Patroni patroni,
         @Nullable Backup backup,
-        Reads reads) {
+        Reads reads,
+        @Nullable Sites sites) {
 
     /** Over plain streaming replication, without backups. */
     public ClusterSpec(
@@ -58,7 +62,8 @@ public record ClusterSpec(
                 pools,
                 null,
                 null,
-                Reads.DEFAULT);
+                Reads.DEFAULT,
+                null);
     }
 
     /** Who promotes. */
@@ -333,6 +338,11 @@ public record ClusterSpec(
 
     /** This cluster with other nodes: Patroni's members change without a new cluster file. */
     public ClusterSpec withNodes(List<Node> members) {
+        return at(sites, members, pools);
+    }
+
+    /** This cluster as a site sees it, which has these nodes and pools. */
+    ClusterSpec at(@Nullable Sites both, List<Node> members, List<Pool> own) {
         return new ClusterSpec(
                 name,
                 engine,
@@ -343,10 +353,26 @@ public record ClusterSpec(
                 fence,
                 restart,
                 rejoin,
-                pools,
+                own,
                 patroni,
                 backup,
-                reads);
+                reads,
+                both);
+    }
+
+    /** The nodes of the other site: they never vote here, and nothing waits for them. */
+    public List<Node> farNodes() {
+        return sites == null ? List.of() : sites.far();
+    }
+
+    /** The nodes of both sites, those here first. */
+    public List<Node> allNodes() {
+        return sites == null ? nodes : Stream.concat(nodes.stream(), sites.far().stream()).toList();
+    }
+
+    /** Whether the node of that name is at the other site. */
+    public boolean isFar(String node) {
+        return farNodes().stream().anyMatch(far -> far.name().equals(node));
     }
 
     /** The pool of that name. */
@@ -354,9 +380,9 @@ public record ClusterSpec(
         return pools.stream().filter(p -> p.name().equals(pool)).findFirst();
     }
 
-    /** The node of that name. */
+    /** The node of that name, at either site. */
     public Optional<Node> node(String node) {
-        return nodes.stream().filter(n -> n.name().equals(node)).findFirst();
+        return allNodes().stream().filter(n -> n.name().equals(node)).findFirst();
     }
 
     /**
@@ -367,5 +393,10 @@ public record ClusterSpec(
     public Node nodeOrThrow(String node) {
         return node(node)
                 .orElseThrow(() -> new IllegalArgumentException(name + " has no node " + node));
+    }
+
+    /** The first epoch above another that may be begun here. */
+    public Epoch epochAfter(Epoch epoch) {
+        return sites == null ? epoch.next() : sites.after(epoch);
     }
 }

@@ -95,18 +95,22 @@ public final class ClusterSpecReader {
     }
 
     private ClusterSpec spec(String name, Section section) {
-        if (section.isLater("engine", ClusterSpec.Engine.class)) {
+        boolean atSite = section.text("engine").equals(SiteText.ENGINE);
+        if (!atSite && section.isLater("engine", ClusterSpec.Engine.class)) {
             throw new UnknownEngine(name, section.text("engine"));
         }
         ClusterSpec.Engine engine =
                 section.required(
                         "engine",
                         ClusterSpec.Engine.STREAMING,
-                        ScalarReader.oneOf(ClusterSpec.Engine.class, Map.of()));
+                        atSite
+                                ? any -> ClusterSpec.Engine.STREAMING
+                                : ScalarReader.oneOf(ClusterSpec.Engine.class, Map.of()));
         if (engine == ClusterSpec.Engine.PATRONI) {
             return PatroniReader.read(name, section);
         }
-        List<ClusterSpec.Node> nodes = new NodesReader().read(section);
+        SitesReader sites = SitesReader.of(section);
+        List<ClusterSpec.Node> nodes = new NodesReader().read(section, sites);
         ClusterSpec.Credentials credentials = CredentialsReader.read(section);
         ClusterSpec spec =
                 new ClusterSpec(
@@ -121,12 +125,13 @@ public final class ClusterSpecReader {
                         CommandReader.read(
                                 section, "restart", Duration.ofSeconds(30), Duration.ofMinutes(10)),
                         rejoin(section),
-                        new PoolsReader().read(section, nodes, credentials),
+                        new PoolsReader(sites).read(section, nodes, credentials),
                         null,
                         BackupReader.read(section, name),
-                        Reads.read(section));
+                        Reads.read(section),
+                        null);
         section.end();
-        return spec;
+        return sites.seenFromHere(spec);
     }
 
     private ClusterSpec.Durability durability(Section spec, List<ClusterSpec.Node> nodes) {

@@ -34,6 +34,7 @@ public final class FirstReleaseFormat {
      */
     public static Optional<String> of(String yaml, ClusterSpec spec) {
         if (spec.engine() != ClusterSpec.Engine.STREAMING
+                || spec.sites() != null
                 || spec.nodes().stream().anyMatch(node -> node.host().contains(":"))) {
             return Optional.empty();
         }

@@ -27,7 +27,7 @@ final class NodesReader {
             new Uniqueness("a server can be one node only: correct the host or the port");
     private final Map<String, String> slots = new HashMap<>();
 
-    List<ClusterSpec.Node> read(Section spec) {
+    List<ClusterSpec.Node> read(Section spec, SitesReader sites) {
         List<ClusterSpec.Node> nodes = new ArrayList<>();
         for (Section section : spec.sections("nodes")) {
             ClusterSpec.Node node =
@@ -38,6 +38,7 @@ final class NodesReader {
                             section.optional("region", "default", ValueSyntax.REGION),
                             section.optional("priority", 100, ScalarReader.integer(0, 1000)),
                             section.optional("promotable", true, ScalarReader.bool()));
+            sites.place(node, section);
             section.end();
             checkName(node.name(), section);
             names.check(node.name(), node.name(), section, "name");

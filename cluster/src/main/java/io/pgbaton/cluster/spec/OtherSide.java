@@ -2,6 +2,7 @@ package io.pgbaton.cluster.spec;
 
 import static io.pgbaton.cluster.spec.YamlTree.find;
 import static io.pgbaton.cluster.spec.YamlTree.key;
+import static io.pgbaton.cluster.spec.YamlTree.scalar;
 import static io.pgbaton.cluster.spec.YamlTree.text;
 import static io.pgbaton.cluster.spec.YamlTree.value;
 
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -115,9 +115,5 @@ public record OtherSide(int from, int to) {
 
     private static void add(MappingNode mapping, String key, Tag tag, String value) {
         mapping.getValue().add(new NodeTuple(scalar(Tag.STR, key), scalar(tag, value)));
-    }
-
-    private static ScalarNode scalar(Tag tag, String value) {
-        return new ScalarNode(tag, value, null, null, DumperOptions.ScalarStyle.PLAIN);
     }
 }

@@ -18,13 +18,20 @@ final class PatroniReader {
 
     private static final Map<String, String> ELSEWHERE =
             Map.of(
-                    "nodes", "pgbaton reads the members from Patroni's own keys; remove the list",
-                    "durability", "set synchronous_mode by patronictl edit-config instead",
-                    "fence", "Patroni's watchdog does that; remove the section",
-                    "restart", "use patronictl restart; remove the section",
+                    "nodes",
+                    "pgbaton reads the members from Patroni's own keys; remove the list",
+                    "durability",
+                    "set synchronous_mode by patronictl edit-config instead",
+                    "fence",
+                    "Patroni's watchdog does that; remove the section",
+                    "restart",
+                    "use patronictl restart; remove the section",
                     "backup",
-                            "only epochs that pgbaton has sealed are archived; remove the section and keep your own backups",
-                    "rejoin", "Patroni brings an old primary back; remove the section");
+                    "only epochs that pgbaton has sealed are archived; remove the section and keep your own backups",
+                    "sites",
+                    "two sites are led over plain streaming replication only; remove the section",
+                    "rejoin",
+                    "Patroni brings an old primary back; remove the section");
 
     private static final ScalarReader<String> SCOPE =
             ScalarReader.text(
@@ -77,10 +84,11 @@ final class PatroniReader {
                         null,
                         null,
                         new ClusterSpec.Rejoin(ClusterSpec.Reclone.ASK),
-                        new PoolsReader().read(spec, List.of(), credentials),
+                        new PoolsReader(SitesReader.none(spec)).read(spec, List.of(), credentials),
                         patroni,
                         null,
-                        Reads.read(spec));
+                        Reads.read(spec),
+                        null);
         spec.end();
         return read;
     }

@@ -37,6 +37,12 @@ final class PoolsReader {
 
     private final Map<Path, ClusterSpec.Pool> fragments = new HashMap<>();
 
+    private final SitesReader sites;
+
+    PoolsReader(SitesReader sites) {
+        this.sites = sites;
+    }
+
     /**
      * Reads them.
      *
@@ -143,7 +149,9 @@ final class PoolsReader {
                             + file.resolveSibling("pgbaton/databases.ini"));
         }
         ClusterSpec.Pool other = fragments.putIfAbsent(file, pool);
-        if (other != null && !other.databases().equals(pool.databases())) {
+        if (other != null
+                && !sites.apart(other, pool)
+                && !other.databases().equals(pool.databases())) {
             section.refuse(
                     "fragment",
                     file
@@ -154,7 +162,7 @@ final class PoolsReader {
         }
     }
 
-    private static ClusterSpec.Pool pool(Section section) {
+    private ClusterSpec.Pool pool(Section section) {
         String name = section.required("name", "", ValueSyntax.PLACE);
         ClusterSpec.PoolType type =
                 section.required(
@@ -187,9 +195,12 @@ final class PoolsReader {
         Section login = section.requiredSection("credentials");
         ClusterSpec.Role credentials =
                 pgbouncer ? CredentialsReader.ofServer(login) : CredentialsReader.role(login);
+        ClusterSpec.Pool pool =
+                new ClusterSpec.Pool(
+                        name, type, admin, databases, route, fragment, credentials, via, port);
+        sites.place(pool, section);
         section.end();
-        return new ClusterSpec.Pool(
-                name, type, admin, databases, route, fragment, credentials, via, port);
+        return pool;
     }
 
     private static void checkPgpool(Section section, String admin, int port) {

@@ -10,6 +10,7 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * A file as a tree in which some values are changed, while all others stay as people wrote them.
@@ -62,5 +63,9 @@ public final class YamlTree {
 
     static String text(Node scalar) {
         return ((ScalarNode) scalar).getValue();
+    }
+
+    static ScalarNode scalar(Tag tag, String value) {
+        return new ScalarNode(tag, value, null, null, DumperOptions.ScalarStyle.PLAIN);
     }
 }

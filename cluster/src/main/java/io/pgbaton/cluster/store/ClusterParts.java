@@ -7,6 +7,7 @@ import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
+import io.pgbaton.cluster.domain.SiteTake;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
@@ -126,7 +127,8 @@ final class ClusterParts {
                 get("failover"),
                 get("restart"),
                 get("restoration"),
-                get("major-upgrade"));
+                get("major-upgrade"),
+                get("site-take"));
     }
 
     private void readDeclared(String part) {
@@ -179,6 +181,7 @@ final class ClusterParts {
             case "restart" -> RestartRequest.class;
             case "restoration" -> Restoration.class;
             case "major-upgrade" -> MajorUpgrade.class;
+            case "site-take" -> SiteTake.class;
             default -> null;
         };
     }

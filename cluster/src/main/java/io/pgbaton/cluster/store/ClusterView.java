@@ -6,6 +6,7 @@ import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
+import io.pgbaton.cluster.domain.SiteTake;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
@@ -34,15 +35,24 @@ public record ClusterView(
         @Nullable Versioned<FailoverRequest> failover,
         @Nullable Versioned<RestartRequest> restart,
         @Nullable Versioned<Restoration> restoration,
-        @Nullable Versioned<MajorUpgrade> majorUpgrade) {
+        @Nullable Versioned<MajorUpgrade> majorUpgrade,
+        @Nullable Versioned<SiteTake> siteTake) {
 
     /** Whether a recovery is running: its journal is in no terminal phase. */
     public boolean recovering() {
         return journal != null && !journal.value().phase().terminal();
     }
 
-    /** Whether there is no primary to rely on: the role moves, or older data are restored. */
+    /** Whether the primary is at the other site. */
+    public boolean follows() {
+        return spec != null && topology != null && spec.isFar(topology.value().primary());
+    }
+
+    /**
+     * Whether there is no primary to rely on here: the role moves, is at the other site, or older
+     * data are restored.
+     */
     public boolean unsettled() {
-        return recovering() || (restoration != null && !restoration.value().over());
+        return recovering() || follows() || (restoration != null && !restoration.value().over());
     }
 }

@@ -13,6 +13,9 @@ import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.RestoredNode;
 import io.pgbaton.cluster.domain.RoleSecrets;
+import io.pgbaton.cluster.domain.SiteRecord;
+import io.pgbaton.cluster.domain.SiteReport;
+import io.pgbaton.cluster.domain.SiteTake;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
@@ -211,6 +214,21 @@ public record Key<T>(String path, Class<T> type) {
     /** What a node does for such an order; written on its host. */
     public static Key<UpgradedNode> upgraded(String cluster, String node) {
         return new Key<>(upgradedPrefix(cluster) + node, UpgradedNode.class);
+    }
+
+    /** What the decider has found out of the two sites, and goes by. */
+    public static Key<SiteRecord> site(String cluster) {
+        return new Key<>(clusterPrefix(cluster) + "site", SiteRecord.class);
+    }
+
+    /** Both sites as the decider saw them last. */
+    public static Key<SiteReport> siteReport(String cluster) {
+        return new Key<>(clusterPrefix(cluster) + "site-report", SiteReport.class);
+    }
+
+    /** The newest order that this site is to serve, with what became of it. */
+    public static Key<SiteTake> siteTake(String cluster) {
+        return new Key<>(clusterPrefix(cluster) + "site-take", SiteTake.class);
     }
 
     /** The automatic failovers of all clusters that were begun lately. */

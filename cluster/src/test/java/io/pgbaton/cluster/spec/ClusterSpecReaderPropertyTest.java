@@ -118,7 +118,8 @@ class ClusterSpecReaderPropertyTest {
                 pools(random),
                 null,
                 random.nextBoolean() ? null : backup(random, name),
-                new Reads(millis(random, 1000, 86_400_000), pick(random, Reads.WhenNone.values())));
+                new Reads(millis(random, 1000, 86_400_000), pick(random, Reads.WhenNone.values())),
+                null);
     }
 
     private static Backup backup(Random random, String cluster) {

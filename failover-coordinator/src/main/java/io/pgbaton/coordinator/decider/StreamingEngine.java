@@ -9,7 +9,6 @@ import io.pgbaton.connect.node.Login;
 import io.pgbaton.coordinator.alerts.StoreBehind;
 import io.pgbaton.coordinator.alerts.VerdictNews;
 import io.pgbaton.coordinator.context.DeciderContext;
-import io.pgbaton.coordinator.context.Engine;
 import io.pgbaton.coordinator.context.Refusals;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judge;
@@ -28,6 +27,7 @@ import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.Recovery;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.Switchover;
+import io.pgbaton.coordinator.site.HomeEngine;
 import io.pgbaton.coordinator.upgrade.MajorUpgrades;
 import io.pgbaton.coordinator.upkeep.Upkeep;
 import io.pgbaton.operations.alerts.TellingPace;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Over plain streaming replication: pgbaton itself promotes. It gathers what is known, asks {@link
  * NextStep}, and carries that out.
  */
-final class StreamingEngine implements Engine {
+final class StreamingEngine implements HomeEngine {
 
     private static final Logger LOG = Logger.getLogger(StreamingEngine.class);
 
@@ -267,6 +267,11 @@ final class StreamingEngine implements Engine {
 
     private void ended(Round round, Outcome outcome) {
         outcomes.ended(round.from(), outcome, round.epoch());
+    }
+
+    @Override
+    public void refuse(Topology topology, String why) {
+        orders.refuse(topology, why);
     }
 
     @Override

@@ -17,10 +17,13 @@ import io.pgbaton.coordinator.kubernetes.PodDoors;
 import io.pgbaton.coordinator.patroni.PatroniEngine;
 import io.pgbaton.coordinator.recovery.LeaseGuard;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.site.HomeEngine;
+import io.pgbaton.coordinator.site.SiteEngine;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -189,15 +192,23 @@ final class Term implements Runnable {
             if (current != null) {
                 current.close();
             }
+            book.under(spec);
             RecoveryContext context = decider.recovery(spec, guard, warm, alerts);
             current =
                     switch (spec.engine()) {
-                        case STREAMING -> new StreamingEngine(decider, context, book, lease);
+                        case STREAMING -> streaming(context);
                         case PATRONI -> new PatroniEngine(decider, context, book, lease);
                     };
             engine = current;
         }
         return current;
+    }
+
+    private Engine streaming(RecoveryContext context) {
+        Supplier<HomeEngine> home = () -> new StreamingEngine(decider, context, book, lease);
+        return context.spec().sites() == null
+                ? home.get()
+                : new SiteEngine(decider, context, book, home);
     }
 
     private boolean due() {

@@ -26,6 +26,7 @@ public enum Veto {
     NOT_ADOPTABLE("the cluster cannot be taken over as it is"),
     ETCD_BEHIND(
             "etcd has lost what the nodes have on record: if the primary dies, nobody takes over"),
+    SITE_WAITS("the other site may serve, and cannot be asked"),
     SWITCHOVER_REFUSED("the switchover cannot begin"),
     FAILOVER_REFUSED("the failover that was ordered cannot begin"),
     SWITCHOVER_GIVEN_UP("the switchover was given up");

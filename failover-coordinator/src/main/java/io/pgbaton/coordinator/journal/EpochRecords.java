@@ -10,6 +10,7 @@ import io.pgbaton.cluster.store.Key;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * The records of a cluster's epochs, as they were last read, and the changes of them that go into a
@@ -19,6 +20,7 @@ final class EpochRecords {
 
     private final String cluster;
     private final FencedKeys keys;
+    private UnaryOperator<Epoch> after = Epoch::next;
 
     EpochRecords(String cluster, FencedKeys keys) {
         this.cluster = cluster;
@@ -34,7 +36,14 @@ final class EpochRecords {
 
     /** The next one: above every one that was ever begun. */
     Epoch next() {
-        return newest().next();
+        return after.apply(newest());
+    }
+
+    /**
+     * @param own the first epoch above another that this store's deciders may begin
+     */
+    void owning(UnaryOperator<Epoch> own) {
+        after = own;
     }
 
     /** The newest that was ever begun. */

@@ -4,6 +4,7 @@ import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.FailoverReport;
 import io.pgbaton.cluster.domain.FailoverRequest;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.store.Change;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How one epoch comes after another: one is begun, or given up for the next, each in one fenced
@@ -91,9 +93,27 @@ public final class EpochSuccession {
         return succeed(given, next, toReclone, List.of(running(order, next, found)));
     }
 
+    /**
+     * Owns an epoch of a site's choice in the place of whatever is open, in one transaction with
+     * other changes.
+     *
+     * @param open is given up; null: nothing is open
+     * @param nodes of this site
+     */
+    Journal replace(
+            @Nullable Journal open, Journal next, Collection<String> nodes, List<Change<?>> also) {
+        if (next.epoch().compareTo(records.newest()) <= 0) {
+            throw new IllegalStateException(
+                    "epoch " + next.epoch() + " is not above all on record");
+        }
+        return open != null && open.phase().next().contains(RecoveryPhase.ABANDONED)
+                ? succeed(open, next, open.promotedHere(nodes), also)
+                : owned(next, also);
+    }
+
     private Journal next(Journal given, String reason, Instant now) {
         return Journal.begin(
-                given.epoch().next(),
+                records.next(),
                 keys.token(),
                 Journal.Kind.FAILOVER,
                 given.oldPrimary(),

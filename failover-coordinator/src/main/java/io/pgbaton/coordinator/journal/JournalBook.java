@@ -38,6 +38,7 @@ public final class JournalBook {
     private final EpochSuccession succession;
     private final Requests requests;
     private final Notices notices;
+    private final SiteBook site;
 
     public JournalBook(Store store, String cluster, Fence fence, StepGuard guard) {
         this(cluster, new FencedKeys(store, Key.clusterPrefix(cluster), fence, guard));
@@ -50,6 +51,7 @@ public final class JournalBook {
         this.succession = new EpochSuccession(cluster, keys, records);
         this.requests = new Requests(cluster, keys);
         this.notices = new Notices(cluster, keys);
+        this.site = new SiteBook(cluster, keys, succession);
     }
 
     /** One of the same term for another thread, which has read nothing yet. */
@@ -97,6 +99,16 @@ public final class JournalBook {
     /** What people ask for, and what became of it. */
     public Requests requests() {
         return requests;
+    }
+
+    /** What is decided of two sites. */
+    public SiteBook site() {
+        return site;
+    }
+
+    /** From now on only epochs are begun that belong to this file's site, if it has one. */
+    public void under(ClusterSpec spec) {
+        records.owning(spec::epochAfter);
     }
 
     /** What is told through the store. */

@@ -117,7 +117,8 @@ public final class Requests {
                 && keys.knows(Key.failover(cluster), view.failover())
                 && keys.knows(Key.restart(cluster), view.restart())
                 && keys.knows(Key.restoration(cluster), view.restoration())
-                && keys.knows(Key.majorUpgrade(cluster), view.majorUpgrade());
+                && keys.knows(Key.majorUpgrade(cluster), view.majorUpgrade())
+                && keys.knows(Key.siteTake(cluster), view.siteTake());
     }
 
     /** Holds the cluster, or (null) lets it go. */

@@ -79,12 +79,12 @@ public final class Arming {
      * max_replication_slots: they are dropped, unless somebody streams through them.
      */
     public void slots(ControlSession control, DurabilityRule rule) throws NodeException {
-        dropOthers(control, slotsOf(rule));
+        dropOthers(control, slotsOf(rule, access.spec().allNodes()));
         makeSlots(control, rule);
     }
 
-    private List<String> slotsOf(DurabilityRule rule) {
-        return access.spec().nodes().stream()
+    private static List<String> slotsOf(DurabilityRule rule, List<ClusterSpec.Node> nodes) {
+        return nodes.stream()
                 .map(ClusterSpec.Node::name)
                 .filter(node -> !node.equals(rule.primary()))
                 .map(node -> SlotNames.of(rule.epoch(), node))
@@ -99,11 +99,16 @@ public final class Arming {
                         + Sql.literals(slots));
     }
 
-    /** The slots of the rule's epoch that are missing; each is synced to disk. */
+    /**
+     * The slots of the rule's epoch that are missing; each is synced to disk. Those of another
+     * site's nodes are made later: no recovery is to fail for want of room for them.
+     */
     private void makeSlots(ControlSession control, DurabilityRule rule) throws NodeException {
         control.execute(
                 "select pg_create_physical_replication_slot(slot, true) from unnest(array["
-                        + slotsOf(rule).stream().map(Sql::literal).collect(Collectors.joining(", "))
+                        + slotsOf(rule, access.spec().nodes()).stream()
+                                .map(Sql::literal)
+                                .collect(Collectors.joining(", "))
                         + "]) slot where slot not in (select slot_name from pg_replication_slots)");
     }
 }

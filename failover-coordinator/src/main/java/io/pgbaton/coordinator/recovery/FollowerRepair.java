@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.recovery;
 
 import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
@@ -30,14 +31,14 @@ public final class FollowerRepair {
                 new DurabilityRule(topology.epoch(), rule.primary(), rule.voters(), rule.n());
         try {
             Lineage line;
-            try (ControlSession primary = access.control(rule.primary());
+            try (ControlSession primary = primary(rule.primary(), node);
                     Session replication = access.replication(rule.primary())) {
                 if (new LostSlot(access, ofEpoch).keepsApart(primary, node)) {
                     return new NotRepointed(
                             "needs WAL that "
                                     + rule.primary()
                                     + " has removed (max_slot_wal_keep_size)",
-                            true);
+                            Rejoin.How.RECLONED);
                 }
                 new Arming(access).slots(primary, ofEpoch);
                 line = Followers.standing(new Positions(primary, replication));
@@ -46,5 +47,18 @@ public final class FollowerRepair {
         } catch (NodeException | NotRevoked | RuntimeException e) {
             return NotRepointed.passing(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** For a node of the other site nobody's session is ended here. */
+    private ControlSession primary(String primary, String node) throws NodeException {
+        return access.spec().isFar(node)
+                ? access.controlIfFree(primary)
+                        .orElseThrow(
+                                () ->
+                                        new NodeException(
+                                                NodeException.Kind.REJECTED,
+                                                null,
+                                                "somebody else works on " + primary))
+                : access.control(primary);
     }
 }

@@ -4,6 +4,7 @@ import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Marker;
 import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.TimelineHistory;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
@@ -238,7 +239,8 @@ final class Followers {
         Lineage line = asFarAs(log);
         if (!line.holds(log)) {
             return new NotRepointed(
-                    "left " + line + ": to be rewound or recloned", line.covers(log));
+                    "left " + line + ": to be rewound or recloned",
+                    line.covers(log) ? Rejoin.How.REWOUND : null);
         }
         String restore = standby.facts().restoreCommand();
         new Repointing(access)

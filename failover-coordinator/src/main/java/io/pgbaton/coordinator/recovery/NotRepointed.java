@@ -1,16 +1,24 @@
 package io.pgbaton.coordinator.recovery;
 
+import io.pgbaton.cluster.domain.Rejoin;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Why a standby was not sent to a primary.
  *
  * @param why a clause for people
- * @param offLine whether its log is proven not to be on the primary's line: it is to be rebuilt
+ * @param cure the least that it takes, where it is proven that it cannot follow with the data it
+ *     has; null: that is not proven
  */
-public record NotRepointed(String why, boolean offLine) {
+public record NotRepointed(String why, Rejoin.@Nullable How cure) {
+    /** Whether it is to be rebuilt. */
+    public boolean offLine() {
+        return cure != null;
+    }
 
     /** Something that may be otherwise at the next try. */
     static NotRepointed passing(String why) {
-        return new NotRepointed(why, false);
+        return new NotRepointed(why, null);
     }
 
     @Override

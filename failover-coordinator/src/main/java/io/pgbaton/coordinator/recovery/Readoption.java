@@ -123,6 +123,13 @@ final class Readoption {
 
     private Outcome predecessor(
             Journal journal, Veto veto, Map<String, String> against, boolean onRecord) {
+        if (context.spec().isFar(journal.oldPrimary())) {
+            return open(
+                    journal,
+                    veto,
+                    against,
+                    "is at the other site, and never gets the writes back in this epoch");
+        }
         try (ControlSession control = access.control(journal.oldPrimary())) {
             if (control.execute("select pg_is_in_recovery()").isTrue()) {
                 return open(journal, veto, against, "the old primary is a standby now");

@@ -213,6 +213,7 @@ public final class Recovery {
                 .map(Mandate::of)
                 .orElse(
                         journal.kind() == Journal.Kind.SWITCHOVER
+                                        || context.spec().isFar(journal.oldPrimary())
                                 ? Mandate.PLANNED
                                 : Mandate.AUTOMATIC);
     }

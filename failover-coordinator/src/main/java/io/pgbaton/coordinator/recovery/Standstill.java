@@ -196,6 +196,15 @@ public final class Standstill implements AutoCloseable {
         return Lsn.parse(String.valueOf(written.getLast().single()));
     }
 
+    /** Commits one more row on a primary that is at a standstill; it waits for nobody. */
+    void lastCommit(String insert) throws NodeException {
+        opening.join()
+                .execute(
+                        "begin read write; set local synchronous_commit = local; "
+                                + insert
+                                + "; commit");
+    }
+
     private boolean within(Deadline deadline, String look) throws NodeException {
         ControlSession control = opening.join();
         return deadline.poll().until(() -> control.execute(look).isTrue());

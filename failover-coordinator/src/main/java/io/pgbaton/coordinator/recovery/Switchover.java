@@ -115,6 +115,10 @@ public final class Switchover {
         if (foreign) {
             context.tellStarted(journal, true);
         }
+        if (context.spec().isFar(journal.oldPrimary())) {
+            // The writes come from the other site: there is nobody here to give them back to.
+            return new Recovery(context, book).resume(journal);
+        }
         return switch (journal.phase()) {
             case PREPARING, REVOKING -> {
                 Outcome back = rollBack(journal, journal.givenUpFor().orElse(LOST));

@@ -9,6 +9,7 @@ import io.pgbaton.coordinator.alerts.GrantsAlert;
 import io.pgbaton.coordinator.alerts.PoolsBehind;
 import io.pgbaton.coordinator.alerts.SchedulerWatch;
 import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.context.Chores;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Since;
@@ -64,7 +65,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final Map<String, Epoch> left = new ConcurrentHashMap<>();
 
     private Set<String> offLine = Set.of();
-    private volatile boolean closed;
+    private final Chores chores = new Chores();
 
     public StreamingMaintenance(
             DeciderContext decider, RecoveryContext context, ReadinessWatch readiness) {
@@ -89,7 +90,7 @@ public final class StreamingMaintenance implements AutoCloseable {
                                     .filter(s -> !s.inRecovery() && !s.readOnly())
                                     .isPresent();
             if (stray) {
-                later(node.name(), () -> fence(promise, node.name()));
+                chores.later(node.name(), AGAIN, () -> fence(promise, node.name()));
             }
         }
     }
@@ -104,12 +105,12 @@ public final class StreamingMaintenance implements AutoCloseable {
         following.forEach(node -> Alert.ofNode(context, node, STRAY).clear());
         for (ClusterSpec.Node node : context.spec().nodes()) {
             if (node.name().equals(topology.primary())) {
-                later(
+                chores.later(
                         "etcd-leader-" + node.name(),
                         LEADER_AGAIN,
                         () -> leaderAway.accept(node.host()));
             } else if (!following.contains(node.name()) && astray(node.name(), evidence)) {
-                later(node.name(), () -> follow(promise, topology, node.name()));
+                chores.later(node.name(), AGAIN, () -> follow(promise, topology, node.name()));
             }
         }
         left.keySet().removeAll(following);
@@ -118,12 +119,12 @@ public final class StreamingMaintenance implements AutoCloseable {
         book.toReclone(topology.epoch(), offLine);
         grants.look(evidence);
         if (archive.due(topology)) {
-            later("archive", () -> archive.give(promise, topology));
+            chores.later("archive", AGAIN, () -> archive.give(promise, topology));
         }
-        later("scheduler", SCHEDULER_AGAIN, scheduler::look);
-        later("pools", () -> pools.look(topology));
+        chores.later("scheduler", SCHEDULER_AGAIN, scheduler::look);
+        chores.later("pools", AGAIN, () -> pools.look(topology));
         if (readiness.due()) {
-            later("readiness", () -> readiness.look(promise, topology.primary()));
+            chores.later("readiness", AGAIN, () -> readiness.look(promise, topology.primary()));
         }
         rejoinedNodes.healthy(book, topology, following);
         rule.healthy(book, topology, evidence, following);
@@ -140,34 +141,11 @@ public final class StreamingMaintenance implements AutoCloseable {
         return offLine;
     }
 
-    /** Runs it, unless it runs already or did a moment ago. */
-    private void later(String what, Runnable work) {
-        later(what, AGAIN, work);
-    }
-
-    private void later(String what, Duration again, Runnable work) {
-        if (closed || !since.due(what, Since.FOREVER)) {
-            return;
-        }
-        Thread.ofVirtual()
-                .name("maintenance-" + what)
-                .start(
-                        () -> {
-                            try {
-                                work.run();
-                            } catch (RuntimeException e) {
-                                LOG.debugf("housekeeping what=%s cause=%s", what, e.getMessage());
-                            } finally {
-                                since.postpone(what, again);
-                            }
-                        });
-    }
-
     private void fence(Promise promise, String node) {
         try {
             LOG.warnf(
                     "stray primary: %s",
-                    new SqlFence(context.access(promise)).fence(node, () -> !closed));
+                    new SqlFence(context.access(promise)).fence(node, chores::wanted));
             Alert.ofNode(context, node, STRAY)
                     .open("critical", node + " took writes although it is not the primary: fenced");
         } catch (NodeException e) {
@@ -192,6 +170,6 @@ public final class StreamingMaintenance implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
+        chores.close();
     }
 }

@@ -72,6 +72,7 @@ class StoreRollbackTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

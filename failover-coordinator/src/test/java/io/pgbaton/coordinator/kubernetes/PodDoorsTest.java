@@ -57,6 +57,7 @@ class PodDoorsTest {
                         null,
                         null,
                         null,
+                        null,
                         null);
         return new DeciderContext(
                 "orders",

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Tags;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.Outlook;
 import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.BackupKeys;
@@ -92,6 +93,36 @@ public final class ClusterMetrics implements AutoCloseable {
                 "standby.lag.seconds",
                 s -> s.nodes().stream().flatMap(n -> value(s, n, n.lagSeconds())));
         add(meters, "pool.behind", s -> s.pools().stream().map(p -> behind(s, p)));
+        add(
+                meters,
+                "site.serves",
+                s ->
+                        site(s).map(
+                                        r ->
+                                                Row.of(
+                                                        tags(s, "site", r.here()),
+                                                        number(
+                                                                r.role()
+                                                                        == SiteReport.Role
+                                                                                .SERVES))));
+        add(
+                meters,
+                "site.other.answers",
+                s -> site(s).map(r -> Row.of(tags(s, "site", r.here()), number(r.otherAnswers()))));
+        add(
+                meters,
+                "site.behind.seconds",
+                s ->
+                        site(s).flatMap(
+                                        r ->
+                                                r.behind(s.at()).stream()
+                                                        .map(
+                                                                age ->
+                                                                        Row.of(
+                                                                                tags(
+                                                                                        s, "site",
+                                                                                        r.here()),
+                                                                                age.toSeconds()))));
         add(meters, "backup.ended.timestamp.seconds", s -> runs(store, s));
     }
 
@@ -123,6 +154,11 @@ public final class ClusterMetrics implements AutoCloseable {
 
     private static Stream<Row<?>> one(ClusterStatus status, int value) {
         return Stream.of(Row.of(tags(status), value));
+    }
+
+    /** What is too old to tell of the present is left out. */
+    private static Stream<SiteReport> site(ClusterStatus status) {
+        return Stream.ofNullable(status.site()).filter(report -> report.holds(status.at()));
     }
 
     private static Optional<Topology> topology(ClusterStatus status) {

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What of one cluster is to be watched, as its spec and topology say now.
  *
- * @param heartbeat where the heartbeat goes; null before adoption, and during a switchover
+ * @param heartbeat where the heartbeat goes; null before adoption, during a switchover, and where
+ *     the other site serves
  */
 public record WatchPlan(
         String cluster,
@@ -71,7 +72,7 @@ public record WatchPlan(
                         .map(node -> new NodeTarget(node.address(), monitor, gap))
                         .toList(),
                 spec.pools().stream().map(pool -> target(pool, spec)).toList(),
-                isSwitchedOver(view) ? null : heartbeat(view, spec));
+                isSwitchedOver(view) || view.follows() ? null : heartbeat(view, spec));
     }
 
     /** The node that the topology calls primary. */

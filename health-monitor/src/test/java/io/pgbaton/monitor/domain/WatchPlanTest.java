@@ -139,6 +139,7 @@ class WatchPlanTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 }

@@ -71,7 +71,7 @@ final class LostEpochs {
                 .forEach(r -> successor(r).ifPresent(o -> against.put(r.facts().node(), o)));
         ClusterSpec others =
                 spec.withNodes(spec.nodes().stream().filter(n -> !old.contains(n.name())).toList());
-        return AdoptionPlanner.plan(others, facts, against, highest(known).next());
+        return AdoptionPlanner.plan(others, facts, against, spec.epochAfter(highest(known)));
     }
 
     /** Above every epoch that was ever begun, whoever remembers it. */

@@ -44,6 +44,14 @@ final class Admission {
                                 + next.name()
                                 + " is not stored, since others look after what it names:",
                         OtherClusters.objections(next, others(next.name())));
+        if (refused.isEmpty() && topology != null && before != null) {
+            refused =
+                    refused(
+                            "cluster "
+                                    + next.name()
+                                    + " is left as it is, because of the sites in the file:",
+                            SiteChanges.objections(before, next, topology, busy(keys)));
+        }
         if (refused.isEmpty() && topology != null && !findsNodes(next, before)) {
             refused =
                     refused(
@@ -61,6 +69,19 @@ final class Admission {
                             AddressChanges.objections(before, next));
         }
         return refused;
+    }
+
+    private static boolean busy(ClusterSnapshot keys) {
+        String cluster = keys.cluster();
+        return keys.get(Key.recovery(cluster))
+                        .filter(journal -> !journal.value().phase().terminal())
+                        .isPresent()
+                || keys.get(Key.restoration(cluster))
+                        .filter(order -> !order.value().over())
+                        .isPresent()
+                || keys.get(Key.majorUpgrade(cluster))
+                        .filter(order -> !order.value().over())
+                        .isPresent();
     }
 
     private static Optional<Refused> refused(String reason, List<String> objections) {

@@ -3,8 +3,11 @@ package io.pgbaton.operations.apply;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.spec.PlainText;
+import io.pgbaton.cluster.spec.SiteText;
+import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Store;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +21,11 @@ public final class ClusterFile {
     private final String yaml;
     private final ClusterSpec spec;
     private final @Nullable ToolFile tool;
+    private final @Nullable String site;
 
-    private ClusterFile(String yaml, ClusterSpec spec, @Nullable ToolFile tool) {
+    private ClusterFile(
+            String yaml, ClusterSpec spec, @Nullable ToolFile tool, @Nullable String site) {
+        this.site = site;
         this.yaml = yaml;
         this.spec = spec;
         this.tool = tool;
@@ -34,7 +40,7 @@ public final class ClusterFile {
     public static ClusterFile read(String yaml, String source) {
         PlainText<ClusterSpec> plain =
                 PlainText.read(yaml, text -> ClusterSpecReader.read(text, source));
-        return new ClusterFile(plain.yaml(), plain.spec(), null);
+        return new ClusterFile(plain.yaml(), plain.spec(), null, null);
     }
 
     /**
@@ -44,7 +50,12 @@ public final class ClusterFile {
      * @param name the tool's: lower-case letters, digits and hyphens
      */
     public ClusterFile by(String name) {
-        return new ClusterFile(yaml, spec, new ToolFile(name, yaml));
+        return new ClusterFile(yaml, spec, new ToolFile(name, yaml), site);
+    }
+
+    /** This file for the etcd of one of its sites; that is said once, and remembered there. */
+    public ClusterFile at(String name) {
+        return new ClusterFile(yaml, spec, tool, name);
     }
 
     /** What it declares. */
@@ -71,7 +82,7 @@ public final class ClusterFile {
     public Checked check(Store store, @Nullable String recover) {
         ClusterSnapshot keys = ClusterSnapshot.read(store, spec.name());
         if (tool == null) {
-            return check(store, keys, recover);
+            return placed(store, keys, recover);
         }
         ToolChanges.Merged merged = tool.merged(keys);
         if (!merged.conflicts().isEmpty()) {
@@ -85,7 +96,38 @@ public final class ClusterFile {
                         ? spec
                         : ClusterSpecReader.read(
                                 merged.yaml(), "the file with what others have set");
-        return new ClusterFile(merged.yaml(), whole, tool).check(store, keys, recover);
+        return new ClusterFile(merged.yaml(), whole, tool, site).placed(store, keys, recover);
+    }
+
+    /** A file with sites is checked, and stored, as one of them sees it. */
+    private Checked placed(Store store, ClusterSnapshot keys, @Nullable String recover) {
+        Sites sites = spec.sites();
+        if (sites == null) {
+            return site == null
+                    ? check(store, keys, recover)
+                    : new Refused(
+                            "the file of %s has no spec.sites; add that, or leave --site out"
+                                    .formatted(spec.name()),
+                            List.of());
+        }
+        String here =
+                site != null
+                        ? site
+                        : keys.declared()
+                                .readable()
+                                .map(ClusterSpec::sites)
+                                .map(Sites::here)
+                                .orElse("");
+        if (!List.of(sites.first(), sites.second()).contains(here)) {
+            return new Refused(
+                    "cluster %s has two sites, each with its own etcd; say whose this is: --site %s or --site %s"
+                            .formatted(spec.name(), sites.first(), sites.second()),
+                    List.of());
+        }
+        String text = SiteText.at(yaml, here);
+        return new ClusterFile(
+                        text, ClusterSpecReader.read(text, "the file for site " + here), tool, here)
+                .check(store, keys, recover);
     }
 
     private Checked check(Store store, ClusterSnapshot keys, @Nullable String recover) {

@@ -48,6 +48,9 @@ final class SpecDifference {
         duration(values, "failover.blockAfter", spec.failover().blockAfter());
         duration(values, "failover.noLogins", spec.failover().noLogins());
         duration(values, "reads.maxLag", spec.reads().maxLag());
+        if (spec.sites() != null) {
+            duration(values, "sites.maxLag", spec.sites().maxLag());
+        }
         command(values, "fence.timeout", spec.fence());
         command(values, "restart.timeout", spec.restart());
         return values;

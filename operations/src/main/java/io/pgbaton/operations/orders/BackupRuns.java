@@ -77,6 +77,7 @@ public final class BackupRuns {
      */
     public BackupRun ask(String author, boolean incremental) {
         Backup backup = DeclaredBackup.of(orders.store(), orders.cluster()).backup();
+        SiteOrders.refuseWhileFollowing(orders.store(), orders.cluster(), "a backup or a drill");
         if (incremental && backup.engine() != Backup.Engine.PGBACKREST) {
             throw new BackupTrouble(
                     "WAL-G takes full backups only here; leave out --incremental, or use pgBackRest");

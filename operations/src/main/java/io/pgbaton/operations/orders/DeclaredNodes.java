@@ -2,6 +2,7 @@ package io.pgbaton.operations.orders;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.NearestName;
+import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Store;
 import java.util.List;
@@ -31,6 +32,12 @@ public final class DeclaredNodes {
      * @throws OrderTrouble when the cluster file has no such node
      */
     public static void require(ClusterSpec spec, String node) {
+        Sites sites = spec.sites();
+        if (sites != null && spec.isFar(node)) {
+            throw new OrderTrouble(
+                    "%s is at site %s, and this etcd is that of site %s; name the etcd there (--etcd), where pgbaton site take moves the writes"
+                            .formatted(node, sites.other(), sites.here()));
+        }
         if (spec.node(node).isPresent()) {
             return;
         }

@@ -47,6 +47,7 @@ public final class RestartOrders {
      */
     public RestartRequest ask(String author, @Nullable String node, boolean dryRun) {
         RunByPatroni.refuse(orders.store(), orders.cluster(), INSTEAD);
+        SiteOrders.refuseWhileFollowing(orders.store(), orders.cluster(), "a rolling restart");
         DeclaredNodes.require(orders.store(), orders.cluster(), node);
         return orders.ask(RestartRequest.ask(OrderClient.id(), author, node, dryRun, orders.now()));
     }

@@ -80,6 +80,7 @@ public final class RestoreOrders {
      */
     public Restoration plan(ClusterSpec spec, Wish wish) {
         RunByPatroni.refuse(spec, INSTEAD);
+        SiteOrders.refuseAtTwo(spec, "a restore in place");
         ClusterSnapshot keys = ClusterSnapshot.read(orders.store(), orders.cluster());
         Topology topology =
                 keys.get(Key.topology(keys.cluster())).map(Versioned::value).orElse(null);

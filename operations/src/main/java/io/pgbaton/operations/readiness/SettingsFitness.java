@@ -203,14 +203,14 @@ final class SettingsFitness {
 
     /** Whether it has room for all who follow it once it is the primary. */
     private void room() {
-        int others = spec.nodes().size() - 1;
+        int others = spec.allNodes().size() - 1;
         // A connection that broke is there for a while beside the new one; two are the decider's.
         few("max_wal_senders", 2L * others + 2);
         long foreign =
                 fitness.wal().slots().stream()
                         .filter(slot -> !slot.name().startsWith("pgbaton_"))
                         .count();
-        few("max_replication_slots", others + foreign);
+        few("max_replication_slots", others + foreign + (spec.sites() == null ? 0 : 1));
     }
 
     private void few(String name, long needed) {

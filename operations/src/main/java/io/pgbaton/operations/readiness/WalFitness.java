@@ -2,6 +2,7 @@ package io.pgbaton.operations.readiness;
 
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Sites;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -134,8 +135,12 @@ final class WalFitness {
 
     /** The node whose slot it is: one of pgbaton's, whatever the epoch, or Patroni's. */
     private Optional<String> standby(String slot) {
+        Sites sites = spec.sites();
+        if (sites != null && slot.equals(SlotNames.OTHER_SITE)) {
+            return Optional.of("a node of site " + sites.other());
+        }
         String prefix = spec.engine() == ClusterSpec.Engine.PATRONI ? "" : "pgbaton_\\d+_";
-        return spec.nodes().stream()
+        return spec.allNodes().stream()
                 .map(ClusterSpec.Node::name)
                 .filter(name -> slot.matches(prefix + SlotNames.suffix(name)))
                 .findFirst();

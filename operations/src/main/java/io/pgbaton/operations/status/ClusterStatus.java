@@ -9,6 +9,7 @@ import io.pgbaton.cluster.domain.Outlook;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
+import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param restart a rolling one that is not over
  * @param restoration an order that the cluster goes back in time, and is not over
  * @param majorUpgrade that the cluster goes to another major version, and is not done with it
+ * @param site both sites, as the decider here saw them; null: the cluster has one
  * @param rejoins the old primaries that came back into this epoch
  * @param toReclone node to the epoch in which its log left the line, or may have (I13)
  * @param alerts what a person should know, and is not over
@@ -58,6 +60,7 @@ public record ClusterStatus(
         @Nullable RestartRequest restart,
         @Nullable Restoration restoration,
         @Nullable UpgradeLine majorUpgrade,
+        @Nullable SiteReport site,
         List<Rejoin> rejoins,
         SortedMap<String, Epoch> toReclone,
         List<NodeLine> nodes,

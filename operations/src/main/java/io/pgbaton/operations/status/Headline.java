@@ -2,6 +2,7 @@ package io.pgbaton.operations.status;
 
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Restoration;
+import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
@@ -50,6 +51,12 @@ public record Headline(Tone tone, String text) {
         if (status.restoration() != null) {
             return new Headline(Tone.BUSY, restoring(status.restoration()));
         }
+        SiteReport site = status.site();
+        if (site != null
+                && site.role() != SiteReport.Role.SERVES
+                && (journal == null || journal.gives())) {
+            return elsewhere(status, site);
+        }
         if (journal != null) {
             return new Headline(Tone.BUSY, moving(journal));
         }
@@ -94,7 +101,9 @@ public record Headline(Tone tone, String text) {
     public static boolean writable(ClusterStatus status) {
         Topology topology = status.topology();
         StandingVerdict verdict = status.verdict();
+        SiteReport site = status.site();
         return topology != null
+                && (site == null || site.writable(topology.primary(), status.at()))
                 && status.journal() == null
                 && status.restoration() == null
                 && (verdict == null || verdict.verdict().equals("unreachable-from"))
@@ -127,10 +136,30 @@ public record Headline(Tone tone, String text) {
                                         voters == 1 ? "standby" : "standbys")
                         : "a commit waits for no standby, and may be lost with it.");
         gone.forEach(node -> text.append(" %s is %s.".formatted(node.node(), node.state())));
+        SiteReport site = status.site();
+        if (site != null) {
+            text.append(' ').append(site.told(status.at()));
+        }
         boolean critical = status.alerts().stream().anyMatch(a -> a.severity().equals("critical"));
         boolean wanting = status.degraded() || !status.alerts().isEmpty() || !gone.isEmpty();
         return new Headline(
                 critical ? Tone.TROUBLE : wanting ? Tone.WARNING : Tone.GOOD, text.toString());
+    }
+
+    /** Of a site that does not serve. */
+    private static Headline elsewhere(ClusterStatus status, SiteReport site) {
+        boolean follows =
+                site.role() == SiteReport.Role.FOLLOWS
+                        && site.otherAnswers()
+                        && site.holds(status.at());
+        boolean critical = status.alerts().stream().anyMatch(a -> a.severity().equals("critical"));
+        boolean wanting =
+                !status.alerts().isEmpty() || status.nodes().stream().anyMatch(Headline::isGone);
+        Tone tone =
+                site.role() == SiteReport.Role.GIVES && !critical
+                        ? Tone.BUSY
+                        : !follows || critical ? Tone.TROUBLE : wanting ? Tone.WARNING : Tone.GOOD;
+        return new Headline(tone, site.told(status.at()));
     }
 
     private static Headline adoption(ClusterStatus status) {

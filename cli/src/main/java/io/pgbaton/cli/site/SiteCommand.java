@@ -1,0 +1,37 @@
+package io.pgbaton.cli.site;
+
+import io.pgbaton.cli.Pgbaton;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code pgbaton site}. */
+@Command(
+        name = "site",
+        header = "Shows the two data centres of a cluster, or moves the writes to this one.",
+        synopsisSubcommandLabel = "COMMAND",
+        description = {
+            "",
+            "Each site has its own etcd: --etcd says where the command is given. See docs/sites.md."
+        })
+public final class SiteCommand implements Runnable {
+    @Spec private CommandSpec spec;
+
+    @SuppressWarnings("NullAway.Init") // picocli injects the spec.
+    private SiteCommand() {}
+
+    /** The command with its own commands. */
+    public static CommandLine line(Pgbaton top) {
+        return new CommandLine(new SiteCommand())
+                .addSubcommand(new SiteStatusCommand(top))
+                .addSubcommand(new TakeCommand(top))
+                .addSubcommand(new AckCommand(top));
+    }
+
+    @Override
+    public void run() {
+        throw new CommandLine.ParameterException(
+                spec.commandLine(), "Missing required subcommand: status, take or ack");
+    }
+}

@@ -1,0 +1,122 @@
+package io.pgbaton.cluster.spec;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+
+/** Reads {@code spec.sites}, and which site each node and pool is at. */
+final class SitesReader {
+    private final Section spec;
+    private final boolean declared;
+    private final String first;
+    private final String second;
+    private final String here;
+    private final Duration maxLag;
+    private final Sites.AfterOutage afterOutage;
+    private final Map<ClusterSpec.Node, String> nodes = new LinkedHashMap<>();
+    private final Map<ClusterSpec.Pool, String> pools = new LinkedHashMap<>();
+
+    /** Where a cluster has no sites, whatever its file says. */
+    static SitesReader none(Section spec) {
+        return new SitesReader(spec, false);
+    }
+
+    /** Of what the file says. */
+    static SitesReader of(Section spec) {
+        return new SitesReader(spec, spec.has("sites"));
+    }
+
+    private SitesReader(Section spec, boolean declared) {
+        this.spec = spec;
+        Section section = spec.optionalSection("sites");
+        this.declared = declared;
+        this.first = declared ? section.required("first", "", ValueSyntax.NAME) : "";
+        this.second = declared ? section.required("second", "", ValueSyntax.NAME) : "";
+        this.here = section.optional(SiteText.HERE, first, this::name);
+        this.maxLag =
+                section.optional(
+                        "maxLag",
+                        Duration.ofMinutes(1),
+                        ScalarReader.duration(Duration.ofSeconds(10), Duration.ofDays(1)));
+        this.afterOutage =
+                section.optional(
+                        "afterOutage",
+                        Sites.AfterOutage.WAIT,
+                        ScalarReader.oneOf(Sites.AfterOutage.class, Map.of()));
+        if (declared) {
+            section.end();
+        }
+        if (!first.isEmpty() && first.equals(second)) {
+            section.refuse("second", first + " is the first site's name; give each site its own");
+        }
+    }
+
+    private String name(ScalarNode scalar) throws ScalarReader.Refused {
+        String name = ValueSyntax.NAME.of(scalar);
+        if (!first.isEmpty() && !second.isEmpty() && !List.of(first, second).contains(name)) {
+            throw new ScalarReader.Refused(
+                    "%s is no site of spec.sites; write %s or %s".formatted(name, first, second));
+        }
+        return name;
+    }
+
+    /** Reads where a node is; before its section ends. */
+    void place(ClusterSpec.Node node, Section section) {
+        nodes.put(node, site(section));
+    }
+
+    /** Reads where a pool is; before its section ends. */
+    void place(ClusterSpec.Pool pool, Section section) {
+        pools.put(pool, site(section));
+        if (declared && pool.type() != ClusterSpec.PoolType.PGBOUNCER) {
+            section.refuse(
+                    "type", "only PgBouncer is led across two sites; declare pgbouncer pools only");
+        }
+    }
+
+    private String site(Section section) {
+        if (!declared) {
+            section.foreign("site", "needs spec.sites, which names both; add that, or remove this");
+            return "";
+        }
+        return section.required("site", "", this::name);
+    }
+
+    /** Whether two pools are on different hosts for sure. */
+    boolean apart(ClusterSpec.Pool one, ClusterSpec.Pool other) {
+        return !Objects.equals(pools.get(one), pools.get(other));
+    }
+
+    /** The cluster as it is seen from here: each site has to be a whole cluster by itself. */
+    ClusterSpec seenFromHere(ClusterSpec all) {
+        if (!declared) {
+            return all;
+        }
+        if (!nodes.containsValue("") && !first.equals(second)) {
+            List.of(first, second).forEach(site -> check(site, all.durability()));
+        }
+        List<ClusterSpec.Node> far =
+                all.nodes().stream().filter(node -> !here.equals(nodes.get(node))).toList();
+        return all.at(
+                new Sites(first, second, here, maxLag, afterOutage, far),
+                all.nodes().stream().filter(node -> !far.contains(node)).toList(),
+                all.pools().stream().filter(pool -> here.equals(pools.get(pool))).toList());
+    }
+
+    private void check(String site, ClusterSpec.Durability durability) {
+        long promotable =
+                nodes.entrySet().stream()
+                        .filter(node -> node.getValue().equals(site) && node.getKey().promotable())
+                        .count();
+        int needed = Math.max(1, durability.synchronousStandbys()) + 1;
+        if (promotable < needed && !site.isEmpty()) {
+            spec.refuse(
+                    "nodes",
+                    "site %s needs %d promotable nodes to serve by itself, and has %d; declare more there"
+                            .formatted(site, needed, promotable));
+        }
+    }
+}

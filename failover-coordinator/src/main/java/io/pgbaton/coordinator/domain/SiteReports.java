@@ -1,0 +1,120 @@
+package io.pgbaton.coordinator.domain;
+
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteReport;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Sites;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Words what is seen of both sites. Pure. */
+public final class SiteReports {
+    private SiteReports() {}
+
+    /**
+     * The report of this instant.
+     *
+     * @param before what was told last: a site that does not answer still has what it had then
+     */
+    public static SiteReport of(
+            SiteSight sight,
+            SiteReport.Role role,
+            Topology topology,
+            List<String> lost,
+            @Nullable SiteReport before,
+            Instant now) {
+        Sites sites = sight.sites();
+        List<SiteReport.NodeLine> lines = new ArrayList<>();
+        List<Instant> complete = new ArrayList<>();
+        for (ClusterSpec.Node node : sight.spec().allNodes()) {
+            String name = node.name();
+            Optional<Instant> until = sight.completeUntil(name, topology);
+            boolean far = sight.spec().isFar(name);
+            lines.add(
+                    new SiteReport.NodeLine(
+                            name,
+                            far ? sites.other() : sites.here(),
+                            state(sight, name, topology),
+                            until.orElse(null)));
+            if (node.promotable() && far != sight.spec().isFar(topology.primary())) {
+                until.ifPresent(complete::add);
+            }
+        }
+        lines.sort(Comparator.comparing(line -> !line.site().equals(sites.first())));
+        Instant known = before != null && before.role() == role ? before.completeUntil() : null;
+        return new SiteReport(
+                now,
+                sites.here(),
+                sites.other(),
+                role,
+                !sight.far().isEmpty(),
+                complete.isEmpty() ? known : Collections.max(complete),
+                lines,
+                lost);
+    }
+
+    private static String state(SiteSight sight, String node, Topology topology) {
+        NodeLook look = sight.of(node).orElse(null);
+        if (look == null) {
+            return sight.refusing().contains(node) ? "down" : "no answer";
+        }
+        if (look.standby()) {
+            return look.follows(topology.epoch(), node) ? "follows" : "does not follow";
+        }
+        return look.takesWrites() ? SiteReport.NodeLine.WRITES : "takes no writes";
+    }
+
+    /**
+     * The nodes of the site that follows whose data are older than they may be, or of unknown age,
+     * and what is known of each.
+     */
+    public static List<String> behind(SiteReport report, ClusterSpec spec, Topology topology) {
+        Instant oldest = report.at().minus(Objects.requireNonNull(spec.sites()).maxLag());
+        return report.nodes().stream()
+                .filter(line -> spec.isFar(line.node()) != spec.isFar(topology.primary()))
+                .filter(line -> spec.nodeOrThrow(line.node()).promotable())
+                .filter(
+                        line ->
+                                line.completeUntil() == null
+                                        || line.completeUntil().isBefore(oldest))
+                .map(
+                        line ->
+                                "%s (%s%s)"
+                                        .formatted(
+                                                line.node(),
+                                                line.state(),
+                                                line.completeUntil() == null
+                                                        ? ""
+                                                        : ", complete until "
+                                                                + line.completeUntil()
+                                                                        .truncatedTo(
+                                                                                ChronoUnit
+                                                                                        .SECONDS)))
+                .toList();
+    }
+
+    /** What nodes have kept aside, and nobody has seen to. */
+    public static List<String> lost(Collection<Rejoin> rejoins) {
+        return rejoins.stream()
+                .filter(rejoin -> rejoin.kept() != null)
+                .map(
+                        rejoin ->
+                                "%s had %s; its data from before are in %s"
+                                        .formatted(
+                                                rejoin.node(),
+                                                rejoin.lost() == null
+                                                        ? "an unknown number of transactions"
+                                                        : rejoin.lost() + ", heartbeats among them",
+                                                rejoin.kept()))
+                .toList();
+    }
+}

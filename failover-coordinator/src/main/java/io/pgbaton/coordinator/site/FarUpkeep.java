@@ -1,0 +1,195 @@
+package io.pgbaton.coordinator.site;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Fork;
+import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteNote;
+import io.pgbaton.cluster.domain.TimelineHistory;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Rows;
+import io.pgbaton.connect.node.Session;
+import io.pgbaton.connect.node.Sql;
+import io.pgbaton.coordinator.domain.NodeLook;
+import io.pgbaton.coordinator.domain.SiteSight;
+import io.pgbaton.coordinator.recovery.FollowerRepair;
+import io.pgbaton.coordinator.recovery.NodeAccess;
+import io.pgbaton.coordinator.recovery.NotRepointed;
+import io.pgbaton.coordinator.recovery.SqlFence;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the site that serves does for the other one, all of it beside the decider's thread: it tells
+ * the sealed topology, keeps WAL, fences what takes writes there, and sends standbys to the primary
+ * (I13).
+ */
+final class FarUpkeep {
+    private static final Logger LOG = Logger.getLogger(FarUpkeep.class);
+    private static final Duration SOON = Duration.ofMillis(200);
+    private static final Duration AGAIN = Duration.ofSeconds(2);
+    private static final Duration SLOTS_AGAIN = Duration.ofSeconds(5);
+
+    private final SiteContext site;
+    private final Map<String, Astray> astray = new ConcurrentHashMap<>();
+
+    /** A node that cannot follow the primary of an epoch with the data it has. */
+    private record Astray(Epoch epoch, Rejoin.How cure) {}
+
+    FarUpkeep(SiteContext site) {
+        this.site = site;
+    }
+
+    /** While no journal is open. */
+    void round(Topology topology, SiteSight sight) {
+        astray.entrySet()
+                .removeIf(
+                        node ->
+                                !node.getValue().epoch().equals(topology.epoch())
+                                        || sight.of(node.getKey())
+                                                .filter(
+                                                        look ->
+                                                                look.follows(
+                                                                        topology.epoch(),
+                                                                        node.getKey()))
+                                                .isPresent());
+        NodeAccess access =
+                site.recovery().access(new Promise(topology.epoch(), site.book().token()));
+        tell(topology, sight, access);
+        sight.far()
+                .forEach(
+                        (node, look) -> {
+                            if (look.takesWrites()) {
+                                site.later(
+                                        "fence " + node,
+                                        AGAIN,
+                                        () ->
+                                                new SqlFence(access)
+                                                        .fence(node, site.chores()::wanted));
+                            } else if (look.standby() && !look.follows(topology.epoch(), node)) {
+                                site.later(
+                                        "send " + node, AGAIN, () -> send(access, topology, node));
+                            }
+                        });
+        Lsn needed = needed(topology, sight);
+        sight.home()
+                .keySet()
+                .forEach(
+                        node ->
+                                site.later(
+                                        "slots " + node,
+                                        SLOTS_AGAIN,
+                                        () -> {
+                                            try (Session session = site.looks().open(node)) {
+                                                SiteSlots.keep(session, needed);
+                                                if (node.equals(topology.primary())) {
+                                                    SiteSlots.offer(
+                                                            session,
+                                                            topology.epoch(),
+                                                            site.spec().farNodes());
+                                                }
+                                            }
+                                        }));
+    }
+
+    /** From where on any far node may still ask for WAL; zero unless all of them follow. */
+    private Lsn needed(Topology topology, SiteSight sight) {
+        return site.spec().farNodes().stream()
+                .map(
+                        node ->
+                                sight.of(node.name())
+                                        .filter(look -> look.follows(topology.epoch(), node.name()))
+                                        .map(NodeLook::replayed)
+                                        .orElse(Lsn.ZERO))
+                .min(Comparator.naturalOrder())
+                .orElse(Lsn.ZERO);
+    }
+
+    private void tell(Topology topology, SiteSight sight, NodeAccess access) {
+        Map<String, Rejoin.How> cures = new TreeMap<>();
+        astray.forEach((node, found) -> cures.put(node, found.cure()));
+        Optional<NodeLook> primary = sight.of(topology.primary());
+        Optional<SiteNote.Serving> told =
+                primary.flatMap(look -> look.note(SiteNote.Serving.class));
+        if (primary.isEmpty()
+                || told.filter(
+                                note ->
+                                        note.astray().equals(cures)
+                                                && Notes.same(note.topology(), topology))
+                        .isPresent()) {
+            return;
+        }
+        site.later(
+                "note",
+                SOON,
+                () -> {
+                    try (Session session = site.looks().open(topology.primary())) {
+                        if (told.isEmpty()) {
+                            session.query(
+                                    "set synchronous_commit = local; " + Notes.TABLES,
+                                    NodeLooks.PATIENCE);
+                        }
+                        Notes.write(
+                                session,
+                                new SiteNote.Serving(
+                                        topology, cures, left(session, topology, access)),
+                                NodeLooks.PATIENCE);
+                        SiteSlots.offer(session, topology.epoch(), site.spec().farNodes());
+                    }
+                });
+    }
+
+    /**
+     * The first switch of timeline after the other site's newest marker: the promotion that took
+     * the writes from it, or an earlier one.
+     */
+    private @Nullable Fork left(Session primary, Topology topology, NodeAccess access)
+            throws NodeException {
+        String marked =
+                primary.query(
+                                "select max(lsn)::text from pgbaton.epoch where node in "
+                                        + Sql.literals(
+                                                site.spec().farNodes().stream()
+                                                        .map(ClusterSpec.Node::name)
+                                                        .toList()),
+                                NodeLooks.PATIENCE)
+                        .single();
+        if (marked == null || topology.timeline() == 1) {
+            return null;
+        }
+        try (Session replication = access.replication(topology.primary())) {
+            Rows file =
+                    replication.query(
+                            "TIMELINE_HISTORY " + topology.timeline(), NodeLooks.PATIENCE);
+            return TimelineHistory.parse(
+                            topology.timeline(), String.valueOf(file.get(0, "content")))
+                    .switches()
+                    .stream()
+                    .filter(change -> change.at().compareTo(Lsn.parse(marked)) > 0)
+                    .findFirst()
+                    .map(change -> new Fork(change.timeline(), change.at(), change.at()))
+                    .orElse(null);
+        }
+    }
+
+    private void send(NodeAccess access, Topology topology, String node) {
+        NotRepointed objection = new FollowerRepair(access, topology).repair(node);
+        if (objection == null) {
+            astray.remove(node);
+        } else if (objection.cure() != null) {
+            astray.put(node, new Astray(topology.epoch(), objection.cure()));
+        }
+        LOG.infof(
+                "far standby node=%s %s",
+                node, objection == null ? "sent to " + topology.primary() : objection);
+    }
+}

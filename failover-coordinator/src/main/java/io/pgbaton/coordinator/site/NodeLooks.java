@@ -1,0 +1,192 @@
+package io.pgbaton.coordinator.site;
+
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.SiteNote;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.ControlSession;
+import io.pgbaton.connect.node.Login;
+import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Session;
+import io.pgbaton.connect.node.StepGuard;
+import io.pgbaton.coordinator.domain.NodeLook;
+import io.pgbaton.coordinator.domain.SiteSight;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
+/**
+ * Looks at the nodes of both sites, each on a thread of its own: the decider's thread waits for
+ * none of them unless it asks to. Thread-safe.
+ */
+final class NodeLooks implements AutoCloseable {
+    /** For a connection or a statement that may go to the other site. */
+    static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private static final Logger LOG = Logger.getLogger(NodeLooks.class);
+    private static final Duration CALM = Duration.ofMillis(250);
+
+    /** While clients wait. */
+    private static final Duration HURRIED = Duration.ofMillis(20);
+
+    /** An answer counts for so long, unless the node is known to be gone. */
+    private static final Duration COUNTS = Duration.ofSeconds(3);
+
+    private final ClusterSpec spec;
+    private final NodeDialer dialer;
+    private final Runnable news;
+    private final List<Thread> threads = new ArrayList<>();
+    private final Map<String, Answer> answers = new HashMap<>();
+    private final Set<String> refusing = new HashSet<>();
+    private final Set<String> unasked = new HashSet<>();
+    private final Map<String, Promise> promised = new HashMap<>();
+    private volatile long hurriedUntil = System.nanoTime();
+    private volatile boolean closed;
+
+    private record Answer(NodeLook look, long nanos) {}
+
+    /**
+     * @param news told when a node has answered for the first time, or has other notes
+     */
+    NodeLooks(ClusterSpec spec, NodeDialer dialer, Runnable news) {
+        this.spec = spec;
+        this.dialer = dialer;
+        this.news = news;
+        for (ClusterSpec.Node node : spec.allNodes()) {
+            unasked.add(node.name());
+            threads.add(
+                    Thread.ofVirtual().name("look-" + node.name()).unstarted(() -> watch(node)));
+        }
+        threads.forEach(Thread::start);
+    }
+
+    /** A session that takes no lock, with the control role. */
+    Session open(String node) throws NodeException {
+        return dialer.connect(
+                spec.nodeOrThrow(node).address(),
+                Login.look(spec.credentials().control(), ControlSession.DATABASE),
+                PATIENCE);
+    }
+
+    /** Writes a note on a primary, in a session of its own. */
+    void write(String primary, SiteNote note) throws NodeException {
+        try (Session session = open(primary)) {
+            Notes.write(session, note, PATIENCE);
+        }
+    }
+
+    /**
+     * All that is known now. A far node of another database system has a wrong address, and no say.
+     */
+    synchronized SiteSight now() {
+        long now = System.nanoTime();
+        Set<String> systems =
+                spec.nodes().stream()
+                        .map(node -> answers.get(node.name()))
+                        .filter(Objects::nonNull)
+                        .map(answer -> answer.look().system())
+                        .collect(Collectors.toSet());
+        boolean homeAsked = spec.nodes().stream().noneMatch(node -> unasked.contains(node.name()));
+        Map<String, NodeLook> looks = new HashMap<>();
+        answers.forEach(
+                (node, answer) -> {
+                    if (systems.isEmpty() ? homeAsked : systems.contains(answer.look().system())) {
+                        promised.merge(node, answer.look().promise(), Promise::max);
+                        if (now - answer.nanos() < COUNTS.toNanos()) {
+                            looks.put(node, answer.look());
+                        }
+                    }
+                });
+        return new SiteSight(spec, looks, refusing, unasked, promised);
+    }
+
+    /** Looks as often as it is of use, for some seconds. */
+    void hurry() {
+        boolean calm = System.nanoTime() - hurriedUntil > 0;
+        hurriedUntil = System.nanoTime() + COUNTS.toNanos();
+        if (calm) {
+            threads.forEach(LockSupport::unpark);
+        }
+    }
+
+    /** Hurries, and returns what is known once it is so, or after this time. */
+    synchronized SiteSight await(Predicate<SiteSight> so, Duration bound) {
+        long deadline = System.nanoTime() + bound.toNanos();
+        while (true) {
+            hurry();
+            SiteSight sight = now();
+            long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+            if (left <= 0 || so.test(sight)) {
+                return sight;
+            }
+            try {
+                wait(left);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new StepGuard.LeadershipLost("interrupted while looking at the other site");
+            }
+        }
+    }
+
+    private void watch(ClusterSpec.Node node) {
+        while (!closed) {
+            try (Session session = open(node.name())) {
+                LookQuery query = new LookQuery(session, PATIENCE);
+                while (!closed) {
+                    answered(node.name(), query.look());
+                    LockSupport.parkNanos(
+                            (System.nanoTime() - hurriedUntil < 0 ? HURRIED : CALM).toNanos());
+                }
+            } catch (NodeException e) {
+                LOG.debugf("no look node=%s cause=%s", node.name(), e.getMessage());
+                failed(node.name(), e.kind());
+            } catch (RuntimeException e) {
+                LOG.debugf(e, "no look node=%s", node.name());
+                failed(node.name(), NodeException.Kind.SQL);
+            }
+            LockSupport.parkNanos(CALM.toNanos());
+        }
+    }
+
+    private void answered(String node, NodeLook look) {
+        Answer before;
+        synchronized (this) {
+            before = answers.put(node, new Answer(look, System.nanoTime()));
+            refusing.remove(node);
+            unasked.remove(node);
+            notifyAll();
+        }
+        if (before == null || !before.look().notes().equals(look.notes())) {
+            news.run();
+        }
+    }
+
+    private synchronized void failed(String node, NodeException.Kind how) {
+        unasked.remove(node);
+        refusing.remove(node);
+        if (how == NodeException.Kind.REFUSED) {
+            refusing.add(node);
+        }
+        if (how == NodeException.Kind.REFUSED || how == NodeException.Kind.RESTARTING) {
+            answers.computeIfPresent(
+                    node,
+                    (name, last) -> new Answer(last.look(), System.nanoTime() - COUNTS.toNanos()));
+        }
+        notifyAll();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

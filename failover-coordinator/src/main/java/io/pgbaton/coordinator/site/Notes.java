@@ -1,0 +1,75 @@
+package io.pgbaton.coordinator.site;
+
+import io.pgbaton.cluster.domain.SiteNote;
+import io.pgbaton.cluster.store.Json;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Rows;
+import io.pgbaton.connect.node.Session;
+import io.pgbaton.connect.node.Sql;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jboss.logging.Logger;
+
+/** How {@link SiteNote}s stand in the database. */
+final class Notes {
+    static final String ALL = "select kind, note from pgbaton.site_note";
+
+    /** The control role owns the schema, so that a second site needs no further grant. */
+    static final String TABLES =
+            """
+            create table if not exists pgbaton.site (epoch bigint primary key, site text not null);
+            create table if not exists pgbaton.site_note (kind text primary key, note text not null)""";
+
+    private static final Logger LOG = Logger.getLogger(Notes.class);
+    private static final Map<String, Class<? extends SiteNote>> KINDS =
+            Map.of(
+                    "serving",
+                    SiteNote.Serving.class,
+                    "request",
+                    SiteNote.Request.class,
+                    "answer",
+                    SiteNote.Answer.class,
+                    "lost",
+                    SiteNote.Lost.class);
+
+    private Notes() {}
+
+    /** Of an answer to {@link #ALL}; what this version cannot read is passed over. */
+    static List<SiteNote> read(Rows rows) {
+        List<SiteNote> notes = new ArrayList<>();
+        for (int row = 0; row < rows.size(); row++) {
+            Class<? extends SiteNote> kind = KINDS.get(String.valueOf(rows.get(row, "kind")));
+            try {
+                if (kind != null) {
+                    notes.add(Json.read(String.valueOf(rows.get(row, "note")), kind));
+                }
+            } catch (IllegalArgumentException e) {
+                LOG.debugf("note passed over cause=%s", e.getMessage());
+            }
+        }
+        return notes;
+    }
+
+    /**
+     * Writes one on a primary, in a commit that waits for no standby. One that is fenced refuses.
+     */
+    static void write(Session primary, SiteNote note, Duration patience) throws NodeException {
+        String kind =
+                KINDS.entrySet().stream()
+                        .filter(known -> known.getValue().isInstance(note))
+                        .findFirst()
+                        .orElseThrow()
+                        .getKey();
+        primary.query(
+                "set synchronous_commit = local; insert into pgbaton.site_note values (%s, %s) on conflict (kind) do update set note = excluded.note"
+                        .formatted(Sql.literal(kind), Sql.literal(Json.write(note))),
+                patience);
+    }
+
+    /** Whether two values stand the same in the database: times are rounded there. */
+    static boolean same(Object one, Object other) {
+        return Json.write(one).equals(Json.write(other));
+    }
+}

@@ -1,0 +1,81 @@
+package io.pgbaton.coordinator.site;
+
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Sites;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.context.Chores;
+import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.SiteChecks;
+import io.pgbaton.coordinator.domain.SiteRole;
+import io.pgbaton.coordinator.domain.SiteSight;
+import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.recovery.PoolPauses;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jboss.logging.Logger;
+
+/** What the parts of a {@link SiteEngine} work with. */
+record SiteContext(
+        DeciderContext decider,
+        RecoveryContext recovery,
+        JournalBook book,
+        NodeLooks looks,
+        Chores chores) {
+    ClusterSpec spec() {
+        return recovery.spec();
+    }
+
+    Sites sites() {
+        return Objects.requireNonNull(spec().sites(), "a cluster with sites");
+    }
+
+    Instant now() {
+        return recovery.clock().instant();
+    }
+
+    /** What decides this site's role by this sight, and by the store as it was last read. */
+    SiteRole standing(SiteSight sight) {
+        return new SiteRole(
+                sight,
+                book.topology().orElse(null),
+                book.open().orElse(null),
+                book.newest().epoch(),
+                book.site().record().orElse(null));
+    }
+
+    SiteChecks checks(SiteSight sight, Topology topology) {
+        return new SiteChecks(
+                sight,
+                topology,
+                book.requests().holdInForce(now()).orElse(null),
+                decider.pools().now());
+    }
+
+    PoolPauses pauses() {
+        return new PoolPauses(decider.store(), decider.cluster());
+    }
+
+    /** Work on nodes that may fail: it is done again. */
+    @FunctionalInterface
+    interface NodeWork {
+        void run() throws NodeException;
+    }
+
+    /** Does it beside the decider's thread, unless it runs already or did within this time. */
+    void later(String what, Duration again, NodeWork work) {
+        chores.later(
+                what,
+                again,
+                () -> {
+                    try {
+                        work.run();
+                    } catch (NodeException e) {
+                        Logger.getLogger(SiteContext.class)
+                                .infof("not done what=%s cause=%s", what, e.getMessage());
+                    }
+                });
+    }
+}

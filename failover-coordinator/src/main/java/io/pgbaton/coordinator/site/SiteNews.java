@@ -1,0 +1,176 @@
+package io.pgbaton.coordinator.site;
+
+import io.pgbaton.cluster.domain.SiteNote;
+import io.pgbaton.cluster.domain.SiteReport;
+import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.domain.NodeLook;
+import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.SiteReports;
+import io.pgbaton.coordinator.domain.SiteSight;
+import io.pgbaton.operations.alerts.TellingPace;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Tells people of the two sites: a report in the store, and alerts. Nothing is decided by it. */
+final class SiteNews {
+    private static final Duration EVERY = Duration.ofSeconds(3);
+
+    /** A link that is gone for a moment calls nobody. */
+    private static final Duration SILENCE = Duration.ofSeconds(15);
+
+    /** Nor does a node that restarts, or one that is rewound after a move. */
+    private static final Duration BEHIND = Duration.ofSeconds(30);
+
+    private static final String SILENT = "site-silent";
+    private static final String LAGS = "site-behind";
+    private static final String BOTH = "two-sites-serve";
+    private static final String LOST = "site-lost-commits";
+
+    /** What is still looked after while the other site serves. */
+    private static final Set<String> OF_A_FOLLOWER =
+            Set.of(SILENT, LAGS, BOTH, LOST, OwnRestarts.ALERT, "not-ready");
+
+    private final SiteContext site;
+    private final Since since = new Since(System::nanoTime);
+    private final Since told = new Since(TellingPace.of(System::nanoTime));
+
+    SiteNews(SiteContext site) {
+        this.site = site;
+    }
+
+    /** With each round. */
+    void tell(SiteReport.Role role, Topology topology, SiteSight sight) {
+        both(sight);
+        SiteReport before = site.book().site().report().orElse(null);
+        boolean news = before == null || before.role() != role;
+        if (!sight.unasked().isEmpty() || !(since.due(this, EVERY) || news)) {
+            return;
+        }
+        // Nodes write down for themselves how they came back.
+        site.book().load();
+        List<String> own = SiteReports.lost(site.book().site().rejoins());
+        List<String> lost = new ArrayList<>(own);
+        Optional<NodeLook> primary = sight.of(topology.primary());
+        List<String> noted =
+                primary.flatMap(look -> look.note(SiteNote.Lost.class))
+                        .map(SiteNote.Lost::lines)
+                        .orElse(List.of());
+        if (role == SiteReport.Role.SERVES) {
+            noted.stream().filter(line -> !own.contains(line)).forEach(lost::add);
+        } else if (role == SiteReport.Role.FOLLOWS && primary.isPresent() && !noted.equals(own)) {
+            site.later(
+                    "lost",
+                    EVERY,
+                    () -> site.looks().write(topology.primary(), new SiteNote.Lost(own)));
+        }
+        SiteReport report = SiteReports.of(sight, role, topology, lost, before, site.now());
+        site.book().site().report(report);
+        silent(report);
+        behind(report, topology);
+        stands(
+                LOST,
+                !lost.isEmpty(),
+                "warning",
+                "a site that was replaced had commits that the other has not: "
+                        + String.join("; ", lost)
+                        + "; when that is seen to, run pgbaton site ack at the site of these nodes");
+    }
+
+    /** This site follows from now on: what was found of its own primary is over. */
+    void follows() {
+        Store store = site.decider().store();
+        for (Store.RawEntry entry : store.list(Key.alertsPrefix(site.spec().name())).entries()) {
+            StandingAlert alert = store.read(entry, StandingAlert.class).value();
+            // The backup-scheduler keeps its own.
+            if (alert.runbook().startsWith(Alert.PAGE) && !OF_A_FOLLOWER.contains(alert.alert())) {
+                Alert.ofNode(site.recovery(), alert.subject(), alert.alert()).clear();
+            }
+        }
+    }
+
+    private void both(SiteSight sight) {
+        List<String> here = writing(sight.home());
+        List<String> there = writing(sight.far());
+        stands(
+                BOTH,
+                !here.isEmpty() && !there.isEmpty(),
+                "critical",
+                "%s at site %s and %s at site %s both take writes; the one of the earlier epoch is being fenced, and if this stays, stop it"
+                        .formatted(
+                                String.join(", ", here),
+                                site.sites().here(),
+                                String.join(", ", there),
+                                site.sites().other()));
+    }
+
+    private static List<String> writing(Map<String, NodeLook> looks) {
+        return looks.entrySet().stream()
+                .filter(node -> node.getValue().takesWrites())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private void silent(SiteReport report) {
+        Duration lasts = told.lasts(SILENT, report.otherAnswers() ? null : true);
+        if (report.otherAnswers()) {
+            Alert.ofCluster(site.recovery(), SILENT).clear();
+        } else if (lasts.compareTo(SILENCE) >= 0) {
+            boolean follows = report.role() == SiteReport.Role.FOLLOWS;
+            stands(
+                    SILENT,
+                    true,
+                    follows ? "critical" : "warning",
+                    "no node of site %s answers; %s%s"
+                            .formatted(
+                                    report.other(),
+                                    complete(report),
+                                    follows
+                                            ? "; if that site is lost, this one serves after pgbaton site take --force --reason TEXT, without what came later"
+                                            : ""));
+        }
+    }
+
+    private void behind(SiteReport report, Topology topology) {
+        boolean known = report.otherAnswers();
+        List<String> nodes = known ? SiteReports.behind(report, site.spec(), topology) : List.of();
+        Duration lasts = told.lasts(LAGS, nodes.isEmpty() ? null : true);
+        if (known && (nodes.isEmpty() || lasts.compareTo(BEHIND) >= 0)) {
+            boolean whole =
+                    report.behind(report.at())
+                            .filter(age -> age.compareTo(site.sites().maxLag()) <= 0)
+                            .isEmpty();
+            stands(
+                    LAGS,
+                    !nodes.isEmpty(),
+                    whole ? "critical" : "warning",
+                    "behind by more than sites.maxLag, or by nobody knows how much: "
+                            + String.join(", ", nodes));
+        }
+    }
+
+    private static String complete(SiteReport report) {
+        Instant until = report.completeUntil();
+        return until == null
+                ? "what the site that follows has is not known"
+                : "the site that follows has all until " + until.truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private void stands(String name, boolean stands, String severity, String text) {
+        Alert alert = Alert.ofCluster(site.recovery(), name);
+        if (stands) {
+            alert.open(severity, text);
+        } else {
+            alert.clear();
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.pgbaton.coordinator.site;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.SiteReport;
+import io.pgbaton.cluster.domain.SiteTake;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.coordinator.domain.SiteSight;
+import io.pgbaton.coordinator.journal.SiteBook;
+import io.pgbaton.coordinator.recovery.SiteTaking;
+import java.util.Collections;
+import java.util.List;
+import org.jboss.logging.Logger;
+
+/**
+ * Serves orders that this site is to serve. Each answer is found anew from the store, so that a
+ * successor gives it too.
+ */
+final class TakeOrders {
+    private static final Logger LOG = Logger.getLogger(TakeOrders.class);
+
+    private final SiteContext site;
+    private final Taking taking;
+
+    TakeOrders(SiteContext site, Taking taking) {
+        this.site = site;
+        this.taking = taking;
+    }
+
+    /** Does what is next for the order that stands, if any. */
+    void serve(SiteReport.Role role, Topology topology, SiteSight sight) {
+        SiteBook book = site.book().site();
+        SiteTake order = book.order().filter(known -> !known.over()).orElse(null);
+        if (order == null) {
+            return;
+        }
+        boolean open = site.book().open().isPresent();
+        boolean serves = role == SiteReport.Role.SERVES && !site.spec().isFar(topology.primary());
+        SiteTake.Force force = order.force();
+        if (order.expired(site.now())) {
+            book.answer(
+                    order.ended(SiteTake.State.REFUSED, "nobody decided when it was asked for"));
+        } else if (serves && !open) {
+            book.answer(
+                    order.ended(
+                            SiteTake.State.DONE,
+                            "site %s serves%s: %s is the primary in epoch %s"
+                                    .formatted(
+                                            site.sites().here(),
+                                            order.waiting() ? " already" : "",
+                                            topology.primary(),
+                                            topology.epoch())));
+        } else if (!order.waiting()) {
+            if (role == SiteReport.Role.FOLLOWS && !open) {
+                book.answer(order.ended(SiteTake.State.GIVEN_UP, topology.why()));
+            }
+        } else if (force != null && !serves) {
+            force(order, force, topology, sight);
+        } else if (force == null && role == SiteReport.Role.FOLLOWS && !open) {
+            taking.ask(order, topology, sight);
+        } else {
+            book.answer(
+                    order.ended(
+                            SiteTake.State.REFUSED,
+                            role == SiteReport.Role.WAITS
+                                    ? "site %s cannot be asked; if it does not serve, say --force --reason TEXT"
+                                            .formatted(site.sites().other())
+                                    : "the writes are on their way already; see pgbaton site status"));
+        }
+    }
+
+    private void force(SiteTake order, SiteTake.Force force, Topology topology, SiteSight sight) {
+        if (!sight.unasked().isEmpty()) {
+            return;
+        }
+        SiteTake checked = order.checked(site.checks(sight, topology).forced(force));
+        site.book().site().answer(checked);
+        if (checked.over()) {
+            return;
+        }
+        String why =
+                "site %s is to serve, forced by %s: %s"
+                        .formatted(site.sites().here(), order.author(), force.reason());
+        LOG.warn(why);
+        Epoch known = Collections.max(List.of(sight.newest(), site.standing(sight).theirs()));
+        SiteTaking begun = new SiteTaking(site.recovery(), site.book(), site.sites());
+        if (site.spec().isFar(topology.primary())) {
+            begun.force(known, sight.candidates().keySet(), why);
+        } else {
+            begun.serveOn(known, why);
+        }
+        site.book().site().record(sight::witnessing);
+    }
+}

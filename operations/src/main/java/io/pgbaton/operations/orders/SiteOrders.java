@@ -1,0 +1,152 @@
+package io.pgbaton.operations.orders;
+
+import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteTake;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Sites;
+import io.pgbaton.cluster.store.Change;
+import io.pgbaton.cluster.store.ClusterSnapshot;
+import io.pgbaton.cluster.store.ConfirmedWrite;
+import io.pgbaton.cluster.store.DeclaredFile;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.Versioned;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** What people ask of the decider of one of two sites. */
+public final class SiteOrders {
+    private static final Duration UNTIL_ENDED = Duration.ofMinutes(2);
+
+    private final OrderClient<SiteTake> orders;
+
+    /**
+     * @param clock stamps what is asked for
+     */
+    public SiteOrders(Store store, String cluster, InstantSource clock) {
+        this.orders =
+                new OrderClient<>(
+                        store,
+                        cluster,
+                        clock,
+                        Key.siteTake(cluster),
+                        "move between the sites",
+                        "and ask again in a minute",
+                        known -> known.waiting() && !known.expired(clock.instant()),
+                        UNTIL_ENDED);
+    }
+
+    /**
+     * The sites of the cluster.
+     *
+     * @throws OrderTrouble when it has one only
+     */
+    public Sites sites() {
+        return DeclaredFile.of(orders.store(), orders.cluster())
+                .read()
+                .map(ClusterSpec::sites)
+                .orElseThrow(
+                        () ->
+                                new OrderTrouble(
+                                        "the cluster file of %s has no spec.sites; docs/sites.md says how a second site is added"
+                                                .formatted(orders.cluster())));
+    }
+
+    /**
+     * Asks that this site serves, and follows that to its end.
+     *
+     * @param force null: the other site hands the writes over
+     * @param progress told of it at each look after it began, with the newest journal
+     * @param sleep waits for so many milliseconds
+     * @throws OrderTrouble when it does not end in time, or another took its place
+     */
+    public SiteTake take(
+            String author,
+            boolean dryRun,
+            SiteTake.@Nullable Force force,
+            BiConsumer<SiteTake, Optional<Journal>> progress,
+            LongConsumer sleep) {
+        SiteTake asked =
+                orders.ask(SiteTake.ask(OrderClient.id(), author, orders.now(), dryRun, force));
+        Key<Journal> journal = Key.recovery(orders.cluster());
+        return orders.await(
+                asked,
+                order ->
+                        progress.accept(
+                                order,
+                                OrderClient.look(orders.store(), journal).map(Versioned::value)),
+                waiting -> waiting.ended(SiteTake.State.REFUSED, "nobody decided in time"),
+                sleep);
+    }
+
+    /**
+     * Says that somebody has seen to what this site's nodes have kept aside; no file is deleted.
+     *
+     * @return the records as they were
+     */
+    public List<Rejoin> acknowledge() {
+        Store store = orders.store();
+        List<Rejoin> seen = new ArrayList<>();
+        for (Store.RawEntry entry : store.list(Key.rejoinsPrefix(orders.cluster())).entries()) {
+            Versioned<Rejoin> found = store.read(entry, Rejoin.class);
+            Rejoin rejoin = found.value();
+            if (rejoin.kept() != null) {
+                if (ConfirmedWrite.commit(
+                                store,
+                                Change.replace(
+                                        Key.rejoin(orders.cluster(), rejoin.epoch(), rejoin.node()),
+                                        found,
+                                        rejoin.seenTo()))
+                        .isEmpty()) {
+                    throw new OrderTrouble(
+                            "the record of "
+                                    + rejoin.node()
+                                    + " was changed just now; run this again");
+                }
+                seen.add(rejoin);
+            }
+        }
+        return seen;
+    }
+
+    /**
+     * Refuses what would leave the other site behind.
+     *
+     * @param what is asked for
+     * @throws OrderTrouble when the cluster has two sites
+     */
+    public static void refuseAtTwo(ClusterSpec spec, String what) {
+        if (spec.sites() != null) {
+            throw new OrderTrouble(
+                    "%s has two sites, and %s knows one only; take the second one out before, and add it again after (docs/sites.md)"
+                            .formatted(spec.name(), what));
+        }
+    }
+
+    /**
+     * Refuses what only the site that serves can do.
+     *
+     * @throws OrderTrouble when this one follows
+     */
+    static void refuseWhileFollowing(Store store, String cluster, String what) {
+        ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
+        ClusterSpec spec = keys.declared().readable().orElse(null);
+        Sites sites = spec == null ? null : spec.sites();
+        if (spec != null
+                && sites != null
+                && keys.get(Key.topology(cluster))
+                        .filter(topology -> spec.isFar(topology.value().primary()))
+                        .isPresent()) {
+            throw new OrderTrouble(
+                    "site %s follows, and %s is for the site that serves; name the etcd of site %s (--etcd)"
+                            .formatted(sites.here(), what, sites.other()));
+        }
+    }
+}
