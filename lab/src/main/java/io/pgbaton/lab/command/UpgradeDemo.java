@@ -70,8 +70,8 @@ final class UpgradeDemo {
         Await.until(
                 "clients to write", PATIENCE, () -> load.acknowledgedCount() > then + PER_SECOND);
         LoadReport report = load.report(began);
-        Screen.say("clients: " + report + "; they write to PostgreSQL " + version());
-        return report.failedStatements() + report.failedConnects() == 0;
+        Screen.say(report.sentence() + "; they write to PostgreSQL " + version());
+        return report.flawless();
     }
 
     private String version() {
