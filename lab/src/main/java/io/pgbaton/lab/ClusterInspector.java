@@ -49,6 +49,19 @@ public final class ClusterInspector {
                 0);
     }
 
+    /** Whether a standby streams from a node through the slot of this name. */
+    public boolean streamsThrough(PostgresServer node, String slot) {
+        return integer(
+                        node,
+                        """
+                SELECT count(*) FROM pg_stat_replication JOIN pg_replication_slots ON active_pid = pid
+                 WHERE state = 'streaming' AND slot_name = '%s'
+                """
+                                .formatted(slot),
+                        0)
+                == 1;
+    }
+
     /** The client ports of a standby's WAL streams: two while it dials afresh. */
     List<Integer> walStreamPorts(String primary, String standby) {
         PostgresServer node =

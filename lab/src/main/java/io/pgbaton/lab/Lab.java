@@ -1,6 +1,7 @@
 package io.pgbaton.lab;
 
 import io.pgbaton.lab.distance.Distance;
+import io.pgbaton.lab.distance.Region;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.Cgroup;
 import io.pgbaton.lab.host.Commands;
@@ -107,10 +108,15 @@ public final class Lab implements AutoCloseable {
     }
 
     private void putApart() {
-        if (plan.roundTrip() > 0) {
+        boolean twoSites = plan.has(LabPlan.Extra.TWO_SITES);
+        if (plan.roundTrip() > 0 || twoSites) {
             Map<String, Set<String>> addresses = new LinkedHashMap<>();
             hosts().forEach(host -> addresses.put(host, hosts.addresses(host)));
-            distance().put(addresses, Duration.ofMillis(plan.roundTrip()));
+            distance()
+                    .put(
+                            addresses,
+                            twoSites ? host -> Site.of(host).region() : Region::of,
+                            Duration.ofMillis(plan.roundTrip()));
         }
     }
 
@@ -179,6 +185,19 @@ public final class Lab implements AutoCloseable {
     /** Undoes {@link #cutBetween}. */
     public void healBetween(String sender, String receiver) {
         hosts.addresses(receiver).forEach(address -> firewall.healBetween(sender, address));
+    }
+
+    /**
+     * What is done to its sites, each as a whole.
+     *
+     * @throws LabFailure when it has none
+     */
+    public LabSites sites() {
+        if (!plan.has(LabPlan.Extra.TWO_SITES)) {
+            throw new LabFailure(
+                    "this lab has no sites", "Start one that has: ./pgbaton demo --sites --keep");
+        }
+        return new LabSites(this, servers, hosts, starting, firewall);
     }
 
     /** What puts hosts far from each other; not where the lab has regions. */
@@ -324,7 +343,7 @@ public final class Lab implements AutoCloseable {
 
     /** What restarts a node's server and makes an old primary a standby on the way. */
     public RestartScript restartScript() {
-        return new RestartScript(run, checkout(), etcdEndpoints());
+        return new RestartScript(run, checkout(), etcdEndpoints(), servers.etcdOfNodes());
     }
 
     /**
@@ -359,7 +378,9 @@ public final class Lab implements AutoCloseable {
         return new CommandJvm(checkout(), run);
     }
 
-    /** http://host:port of each etcd member, separated by commas. */
+    /**
+     * http://host:port of each etcd member, separated by commas; of site a, where there are two.
+     */
     public String etcdEndpoints() {
         return servers.etcdEndpoints();
     }
@@ -416,6 +437,10 @@ public final class Lab implements AutoCloseable {
         }
         AotCache.tidy(run);
         firewall.healAll();
+        if (plan.has(LabPlan.Extra.TWO_SITES) && firewall.allowed()) {
+            // The labs of tests follow each other in one network.
+            distance().close();
+        }
         run.withdraw();
         run.tidy();
     }

@@ -48,6 +48,27 @@ public final class LabBuilder {
                 .configurators(0);
     }
 
+    /**
+     * Two sites with what each needs by itself, and no Kafka; see {@link Site}. Of further services
+     * ask for two: the second is at site b.
+     */
+    public LabBuilder twoSites() {
+        return with(LabPlan.Extra.TWO_SITES)
+                .nodes(5)
+                .etcd(2)
+                .kafka(false)
+                .pgbouncer(true)
+                .monitors("a", "b")
+                .coordinators(2)
+                .configurators(2);
+    }
+
+    /** Two sites with a round trip of so many milliseconds between them. */
+    public LabBuilder twoSites(int milliseconds) {
+        roundTrip = milliseconds;
+        return twoSites();
+    }
+
     /** PostgreSQL nodes pg1 to pg4; pg1 starts as primary. */
     public LabBuilder nodes(int count) {
         nodes = count;

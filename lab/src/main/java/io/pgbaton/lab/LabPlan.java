@@ -2,6 +2,7 @@ package io.pgbaton.lab;
 
 import io.pgbaton.lab.server.ServiceKind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,12 +11,13 @@ import java.util.Set;
  * What a lab consists of; with the run's folder it says everything about a lab, so that another
  * process can take hold of it.
  *
- * @param nodes number of PostgreSQL nodes, 0 to 4; the first starts as primary
+ * @param nodes number of PostgreSQL nodes, 0 to 4, or 5 at two sites; the first starts as primary
  * @param etcd number of etcd members, 0 to 3
  * @param colocated whether etcd's members live on the database hosts
  * @param extras servers that not every lab has
  * @param services pgbaton's own services, by kind and instance
- * @param roundTrip how many milliseconds the three regions are apart; 0: all is in one room
+ * @param roundTrip how many milliseconds the three regions, or the two sites, are apart; 0: all is
+ *     in one room
  * @param training whether its JVMs record AOT caches for later labs, where there are none
  * @param jvmOptions what the JVMs of a kind of service are given besides
  */
@@ -55,7 +57,9 @@ public record LabPlan(
         /** Certificates for all hosts; etcd and Kafka let nobody in without. */
         TLS,
         /** With {@link #TLS}: neither do PostgreSQL and PgBouncer. */
-        TLS_TO_NODES
+        TLS_TO_NODES,
+        /** The hosts are at two sites, as {@link Site} tells; each has its etcd and its pool. */
+        TWO_SITES
     }
 
     /** Whether it has this. */
@@ -67,7 +71,17 @@ public record LabPlan(
         extras = Set.copyOf(extras);
         services = List.copyOf(services);
         jvmOptions = Map.copyOf(jvmOptions);
-        require(nodes >= 0 && nodes <= 4, "a lab has 0 to 4 PostgreSQL nodes, not " + nodes);
+        if (extras.contains(Extra.TWO_SITES)) {
+            require(
+                    nodes == 5 && etcd == 2 && pgbouncer && !colocated && !kafka,
+                    "two sites have five nodes, an etcd and a PgBouncer each, and no Kafka");
+            require(
+                    Collections.disjoint(
+                            extras, Set.of(Extra.PATRONI, Extra.PGPOOL, Extra.TLS, Extra.S3)),
+                    "two sites have no Patroni, pgpool-II, TLS or S3 in the lab");
+        } else {
+            require(nodes >= 0 && nodes <= 4, "a lab has 0 to 4 PostgreSQL nodes, not " + nodes);
+        }
         require(etcd >= 0 && etcd <= 3, "a lab has 0 to 3 etcd members, not " + etcd);
         require(!colocated || etcd <= nodes, "colocated etcd needs as many nodes as members");
         require(!pgbouncer || nodes > 0, "PgBouncer needs a PostgreSQL node behind it");

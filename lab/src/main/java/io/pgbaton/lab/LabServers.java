@@ -18,6 +18,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,9 @@ final class LabServers {
         }
         if (plan.pgbouncer()) {
             servers.add(pgbouncer());
+        }
+        if (twoSites()) {
+            servers.add(pgbouncer(Site.B));
         }
         if (plan.has(LabPlan.Extra.PGPOOL)) {
             servers.add(pgpool());
@@ -96,8 +100,16 @@ final class LabServers {
             int i = servers.size() + 1;
             String host = plan.colocated() ? "pg" + i : member.name();
             servers.add(
-                    new EtcdServer(
-                            member.name(), host, member.address(), members, plan.roundTrip(), run));
+                    twoSites()
+                            ? new EtcdServer(
+                                    member.name(), host, member.address(), List.of(member), 0, run)
+                            : new EtcdServer(
+                                    member.name(),
+                                    host,
+                                    member.address(),
+                                    members,
+                                    plan.roundTrip(),
+                                    run));
         }
         return servers;
     }
@@ -120,6 +132,14 @@ final class LabServers {
         return new PgBouncerServer("pgbouncer1", "127.0.0.21", upstream, !via, secrets, run);
     }
 
+    PgBouncerServer pgbouncer(Site site) {
+        InetSocketAddress primary = postgres().getFirst().addresses().getFirst();
+        return switch (site) {
+            case A -> pgbouncer();
+            case B -> new PgBouncerServer("pgbouncer2", "127.0.0.23", primary, true, secrets, run);
+        };
+    }
+
     PgpoolServer pgpool() {
         List<String> nodes = postgres().stream().map(PostgresServer::address).toList();
         return new PgpoolServer("pgpool1", "127.0.0.22", nodes, secrets, run);
@@ -140,7 +160,7 @@ final class LabServers {
                                 instances.get(i - 1),
                                 i,
                                 checkout,
-                                settings(),
+                                settings(kind, instances.get(i - 1)),
                                 plan.jvmOptions().getOrDefault(kind, List.of()),
                                 plan.training() && i == instances.size(),
                                 run));
@@ -149,8 +169,26 @@ final class LabServers {
         return services;
     }
 
+    /** Of site a, where there are two. */
     String etcdEndpoints() {
-        return etcd().stream().map(EtcdServer::clientUrl).collect(Collectors.joining(","));
+        return twoSites()
+                ? etcd(Site.A).clientUrl()
+                : etcd().stream().map(EtcdServer::clientUrl).collect(Collectors.joining(","));
+    }
+
+    /** The only member of a site's etcd. */
+    EtcdServer etcd(Site site) {
+        return etcd().stream().filter(member -> site.has(member.host())).findFirst().orElseThrow();
+    }
+
+    /** Each node with the endpoints of its site's etcd; empty where there are no sites. */
+    Map<String, String> etcdOfNodes() {
+        return twoSites()
+                ? plan.nodeNames().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        node -> node, node -> etcd(Site.of(node)).clientUrl()))
+                : Map.of();
     }
 
     String kafkaBootstrap() {
@@ -161,12 +199,22 @@ final class LabServers {
         return checkout;
     }
 
-    private Map<String, String> settings() {
-        return Map.of(
+    private Map<String, String> settings(ServiceKind kind, String instance) {
+        Map<String, String> settings = new HashMap<>();
+        settings.put("kafka.bootstrap.servers", kafkaBootstrap());
+        settings.put(
                 "pgbaton.etcd.endpoints",
-                etcdEndpoints(),
-                "kafka.bootstrap.servers",
-                kafkaBootstrap());
+                twoSites()
+                        ? etcd(Site.of(kind.serverName(instance))).clientUrl()
+                        : etcdEndpoints());
+        if (twoSites() && kind == ServiceKind.HEALTH_MONITOR) {
+            settings.put("pgbaton.vantage", Site.VANTAGE);
+        }
+        return settings;
+    }
+
+    private boolean twoSites() {
+        return plan.has(LabPlan.Extra.TWO_SITES);
     }
 
     private static String nodeAddress(int number) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,14 @@ public final class EtcdJsonClient {
     private final @Nullable SSLContext tls;
 
     public EtcdJsonClient(Lab lab) {
-        this.endpoints = List.of(lab.etcdEndpoints().split(","));
+        this(lab, lab.etcdEndpoints());
+    }
+
+    /**
+     * @param endpoints of one of the lab's etcds, separated by commas
+     */
+    public EtcdJsonClient(Lab lab, String endpoints) {
+        this.endpoints = List.of(endpoints.split(","));
         this.tls =
                 lab.certificates().made()
                         ? lab.certificates().files(Certificates.COMMAND).context()
@@ -59,6 +67,30 @@ public final class EtcdJsonClient {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * The values of all keys below a prefix that ends with a slash.
+     *
+     * @throws LabFailure when no member answers
+     */
+    public <T> List<T> below(String prefix, Class<T> type) {
+        // '0' follows '/'.
+        String end = prefix.substring(0, prefix.length() - 1) + "0";
+        ObjectNode range =
+                JSON.createObjectNode().put("key", base64(prefix)).put("range_end", base64(end));
+        for (String endpoint : endpoints) {
+            try {
+                List<T> values = new ArrayList<>();
+                for (JsonNode entry : call(endpoint, "range", range).path("kvs")) {
+                    values.add(Json.read(decode(entry.path("value").asText()), type));
+                }
+                return values;
+            } catch (IOException e) {
+                // The next member may answer.
+            }
+        }
+        throw new LabFailure("no etcd member tells of " + prefix, "Does a majority run?");
     }
 
     /**

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -49,11 +50,16 @@ public final class Distance implements AutoCloseable {
      * Puts hosts into their regions. To be called before anything listens.
      *
      * @param hosts each with its addresses
+     * @param regions where a host is
+     * @param roundTrip zero: connections between regions are only marked, so that they can be cut
      */
-    public void put(Map<String, Set<String>> hosts, Duration roundTrip) {
-        open(roundTrip.dividedBy(2));
-        mark(hosts);
-        mangle("-A", "OUTPUT", "-j", "CONNMARK", "--restore-mark");
+    public void put(
+            Map<String, Set<String>> hosts, Function<String, Region> regions, Duration roundTrip) {
+        mark(hosts, regions);
+        if (!roundTrip.isZero()) {
+            open(roundTrip.dividedBy(2));
+            mangle("-A", "OUTPUT", "-j", "CONNMARK", "--restore-mark");
+        }
     }
 
     /** Makes the way for what is far; nobody goes it yet. */
@@ -97,8 +103,11 @@ public final class Distance implements AutoCloseable {
     @Override
     public void close() {
         mangle("-F");
+        mangle("-X");
         cgroups.host(SERVER).kill();
-        Commands.run("ip", "link", "del", DEVICE);
+        if (Commands.run("ip", "-o", "link", "show").contains(": " + DEVICE + ":")) {
+            Commands.run("ip", "link", "del", DEVICE);
+        }
     }
 
     /** The local addresses are looked up after the mark is, not before, as is usual. */
@@ -117,13 +126,13 @@ public final class Distance implements AutoCloseable {
         Commands.run("ip", "route", "add", "127.0.0.0/8", "dev", DEVICE, "table", TABLE);
     }
 
-    private void mark(Map<String, Set<String>> hosts) {
+    private void mark(Map<String, Set<String>> hosts, Function<String, Region> regions) {
         for (int number = 1; number <= Region.COUNT; number++) {
             Region region = new Region(number);
             mangle("-N", chain(region));
             hosts.forEach(
                     (host, addresses) -> {
-                        if (!Region.of(host).equals(region)) {
+                        if (!regions.apply(host).equals(region)) {
                             addresses.forEach(
                                     address ->
                                             mangle(
@@ -138,7 +147,7 @@ public final class Distance implements AutoCloseable {
                         }
                     });
         }
-        hosts.keySet().forEach(host -> mangle(opening(host, "-j", chain(Region.of(host)))));
+        hosts.keySet().forEach(host -> mangle(opening(host, "-j", chain(regions.apply(host)))));
     }
 
     /** A rule for the first packet of what a host connects. */

@@ -90,6 +90,27 @@ public final class Firewall {
         iptables("-A", "INPUT", "-p", "tcp", "--sport", port, "-j", "DROP");
     }
 
+    /**
+     * Drops, both ways, all of the connections that were marked as far when they were opened, until
+     * {@link #healFar} or {@link #healAll()}.
+     */
+    public void cutFar() {
+        if (!succeeds(far("-C"))) {
+            iptables(far("-A"));
+        }
+    }
+
+    /** Undoes {@link #cutFar}; does nothing where nothing is cut. */
+    public void healFar() {
+        if (succeeds(far("-C"))) {
+            iptables(far("-D"));
+        }
+    }
+
+    private static String[] far(String change) {
+        return new String[] {change, "INPUT", "-m", "connmark", "--mark", "1", "-j", "DROP"};
+    }
+
     /** Undoes every cut. */
     public void healAll() {
         if (allowed) {
@@ -132,6 +153,11 @@ public final class Firewall {
         } catch (LabFailure e) {
             return false;
         }
+    }
+
+    /** Whether this network is the lab's own. */
+    public boolean allowed() {
+        return allowed;
     }
 
     /**

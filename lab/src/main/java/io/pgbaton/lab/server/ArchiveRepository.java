@@ -26,7 +26,7 @@ public record ArchiveRepository(RunFolder run) {
             openssl req -x509 -newkey rsa:2048 -nodes -days 3650 -subj /CN=lab -keyout ca.key -out ca.crt
             for name in nodes %1$s; do
                 openssl req -newkey rsa:2048 -nodes -subj /CN=$name -keyout $name.key -out $name.csr
-                printf 'subjectAltName=IP:127.0.0.11,IP:127.0.0.12,IP:127.0.0.13,IP:127.0.0.14,IP:%2$s' >extensions
+                printf 'subjectAltName=IP:127.0.0.11,IP:127.0.0.12,IP:127.0.0.13,IP:127.0.0.14,IP:127.0.0.15,IP:%2$s' >extensions
                 openssl x509 -req -in $name.csr -CA ca.crt -CAkey ca.key -CAcreateserial -days 3650 \\
                     -extfile extensions -out $name.crt
             done

@@ -77,7 +77,7 @@ public record PgbatonService(
         all.put("quarkus.http.port", Integer.toString(http().getPort()));
         all.put("pgbaton.instance", name());
         if (kind == ServiceKind.HEALTH_MONITOR) {
-            all.put("pgbaton.vantage", instance);
+            all.putIfAbsent("pgbaton.vantage", instance);
         }
         all.forEach((key, value) -> command.add("-D" + key + "=" + value));
         if (executable.isEmpty()) {

@@ -6,6 +6,7 @@ import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.host.ServerProcess;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -16,8 +17,10 @@ import java.util.stream.Collectors;
  *
  * @param checkout where the pgbaton command is built
  * @param etcd etcd's endpoints, separated by commas
+ * @param etcdOfSite the endpoints for those hosts that are at a site with its own etcd
  */
-public record RestartScript(RunFolder run, Path checkout, String etcd) {
+public record RestartScript(
+        RunFolder run, Path checkout, String etcd, Map<String, String> etcdOfSite) {
 
     private static final String TEXT =
             """
@@ -44,6 +47,11 @@ public record RestartScript(RunFolder run, Path checkout, String etcd) {
             esac
             log="%1$s/$node.log"
             exec 3>&2 >>"$log" 2>&1
+            etcd=%5$s
+            # At a site this goes on on the node's host: it dies with it, and is as far from the other site.
+            case $host in
+            %9$s
+            esac
             # A coordinator's own priority is not for what it starts.
             chrt --other -p 0 $$ || echo "restart of $node: keeps the priority of who asked for it"
             fail() {
@@ -75,7 +83,7 @@ public record RestartScript(RunFolder run, Path checkout, String etcd) {
             data=%3$s/$node/data
             as_postgres="env HOME=/var/lib/postgresql setpriv --reuid=postgres --regid=postgres --init-groups --"
             $as_postgres %4$s \\
-                --etcd=%5$s node prepare --node "$node" --data "$data" --bin "$programs" ||
+                --etcd="$etcd" node prepare --node "$node" --data "$data" --bin "$programs" ||
                 fail "node prepare ended with status $?"
             own=%3$s/$node/postgresql.conf
             set --
@@ -87,6 +95,10 @@ public record RestartScript(RunFolder run, Path checkout, String etcd) {
                 sleep 0.02
             done
             """;
+
+    public RestartScript {
+        etcdOfSite = Map.copyOf(etcdOfSite);
+    }
 
     /** Where it stands. */
     public Path path() {
@@ -111,8 +123,22 @@ public record RestartScript(RunFolder run, Path checkout, String etcd) {
                         etcd,
                         new PostgresPrograms(run).folder(),
                         processes.places("$node", "$host").get(1),
-                        start));
+                        start,
+                        sites(processes)));
         Commands.run("chmod", "755", path().toString());
+    }
+
+    private String sites(ServerProcess processes) {
+        return etcdOfSite.keySet().stream()
+                .sorted()
+                .map(
+                        host ->
+                                "%s) etcd=%s; echo $$ >\"%s\" ;;"
+                                        .formatted(
+                                                host,
+                                                etcdOfSite.get(host),
+                                                processes.places(host).get(1)))
+                .collect(Collectors.joining("\n"));
     }
 
     private String command() {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +24,7 @@ class RestartScriptTest {
         RunFolder run = new RunFolder(folder);
         Files.createDirectory(run.logs());
         Files.createDirectory(run.pids());
-        new RestartScript(run, folder.resolve("no-checkout"), "http://127.0.0.1:1")
+        new RestartScript(run, folder.resolve("no-checkout"), "http://127.0.0.1:1", Map.of())
                 .write(new ServerProcess(new RunCgroups("no-such-run"), run.pids()));
     }
 

@@ -1,0 +1,64 @@
+package io.pgbaton.lab.sites;
+
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.Site;
+import io.pgbaton.lab.cluster.EtcdJsonClient;
+import io.pgbaton.lab.cluster.LabClusterFile;
+import io.pgbaton.lab.host.LabFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** The cluster of a lab with two sites, as a person at either of them deals with it. */
+public record SitesCluster(Lab lab) {
+
+    /** Applies the cluster file at both sites, and waits until the cluster is whole. */
+    public void adopt() {
+        apply(UnaryOperator.identity());
+        awaitWhole();
+    }
+
+    /** Applies the cluster file, with a change of its text, at site a and then at site b. */
+    public void apply(UnaryOperator<String> change) {
+        String file = new SitesClusterFile(lab).write(change).toString();
+        for (Site site : Site.values()) {
+            cli(site, "apply", "-f", file, "--site", site.label());
+        }
+    }
+
+    /**
+     * Runs the pgbaton command at a site, against its etcd.
+     *
+     * @throws LabFailure when its status is not 0; the advice is what it printed
+     */
+    public String cli(Site site, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("nice", "-n", "-10"));
+        command.addAll(lab.command().words());
+        command.add("--etcd=" + lab.sites().etcdEndpoints(site));
+        command.addAll(List.of(arguments));
+        return lab.sites().run(site, command);
+    }
+
+    public EtcdJsonClient etcd(Site site) {
+        return new EtcdJsonClient(lab, lab.sites().etcdEndpoints(site));
+    }
+
+    /** The topology in a site's etcd: a copy, where that site follows. */
+    public Topology topology(Site site) {
+        return etcd(site)
+                .get(Key.topology(LabClusterFile.CLUSTER))
+                .orElseThrow(
+                        () ->
+                                new LabFailure(
+                                        "site " + site.label() + " tells of no topology",
+                                        "Does its etcd run?"));
+    }
+
+    /** Waits until nothing lacks (see {@link Wholeness}), and returns the topology in force. */
+    public Topology awaitWhole() {
+        new Wholeness(this).await();
+        return topology(Site.of(topology(Site.A).primary()));
+    }
+}
