@@ -47,6 +47,12 @@ public final class DemoCommand implements Callable<Integer> {
             description = "Moves to the next major version under load in its place, and back.")
     private boolean upgrade;
 
+    @Option(
+            names = "--sites",
+            description =
+                    "Moves to a second data centre and back in its place, then loses the first.")
+    private boolean sites;
+
     @Override
     public Integer call() throws InterruptedException {
         options.requireServices();
@@ -57,14 +63,21 @@ public final class DemoCommand implements Callable<Integer> {
                     "--backup tells of plain streaming replication only",
                     "Leave --engine out, or --backup.");
         }
+        if (sites && (patroni || backup || upgrade)) {
+            throw new LabFailure(
+                    "--sites is a story of its own", "Leave --engine, --backup and --upgrade out.");
+        }
         Lab lab =
-                patroni
-                        ? PatroniDemo.start(options)
-                        : backup ? BackupDemo.start(options) : options.start();
+                sites
+                        ? SitesDemo.start(options)
+                        : patroni
+                                ? PatroniDemo.start(options)
+                                : backup ? BackupDemo.start(options) : options.start();
         boolean kept = false;
         try {
             lab.publish();
-            boolean good = patroni ? PatroniDemo.tell(lab) : tell(lab);
+            boolean good =
+                    sites ? SitesDemo.tell(lab) : patroni ? PatroniDemo.tell(lab) : tell(lab);
             if (keep) {
                 lab.keep();
                 kept = true;

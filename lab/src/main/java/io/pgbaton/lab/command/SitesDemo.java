@@ -1,0 +1,118 @@
+package io.pgbaton.lab.command;
+
+import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.Site;
+import io.pgbaton.lab.host.LabFailure;
+import io.pgbaton.lab.server.PostgresServer;
+import io.pgbaton.lab.sites.PlannedMove;
+import io.pgbaton.lab.sites.SiteClients;
+import io.pgbaton.lab.sites.SitesCluster;
+import java.time.Duration;
+
+/**
+ * {@code demo --sites}: while clients write, the write role moves to a second data centre and back.
+ * Then the first is lost, the second is forced to serve, and the first returns.
+ */
+final class SitesDemo {
+    private static final int ROUND_TRIP_MS = 20;
+    private static final Duration CALM = Duration.ofSeconds(15);
+
+    private final Lab lab;
+    private final SitesCluster cluster;
+
+    private SitesDemo(Lab lab) {
+        this.lab = lab;
+        this.cluster = new SitesCluster(lab);
+    }
+
+    static Lab start(LabOptions options) {
+        if (!options.plain() || options.nodes() != 3) {
+            throw new LabFailure(
+                    "this story has its own hosts: three nodes at one site, two at the other",
+                    "Leave --nodes, --colocated, --regions and --tls out.");
+        }
+        Screen.say(
+                "starting two sites, %d ms apart: a with 3 PostgreSQL nodes, b with 2; each with etcd, PgBouncer, 3 services"
+                        .formatted(ROUND_TRIP_MS));
+        return options.versioned(Lab.builder().twoSites(ROUND_TRIP_MS).progress(Screen::detail))
+                .start();
+    }
+
+    /** Runs the demo; whether no planned move cost a statement or a write, and b kept its own. */
+    static boolean tell(Lab lab) {
+        return new SitesDemo(lab).told();
+    }
+
+    private boolean told() {
+        Screen.say("at each site: pgbaton apply -f cluster.yaml --site NAME");
+        cluster.adopt();
+        Screen.say("waiting until the JVMs that have just started leave the processors alone");
+        lab.settle(CALM);
+        try (SiteClients clients = SiteClients.at(lab, Site.values())) {
+            clients.awaitWrites();
+            Screen.say("clients write through the pools of both sites");
+            show(Site.B, "site", "status");
+            show(Site.B, "site", "take", "--dry-run");
+        }
+        boolean good = moved(Site.B);
+        good &= moved(Site.A);
+        disaster();
+        good &= returned();
+        show(Site.A, "site", "status");
+        return good;
+    }
+
+    private boolean moved(Site site) {
+        announce(site, "site", "take");
+        PlannedMove move = PlannedMove.to(site, cluster);
+        Screen.show(move.told());
+        Screen.say(
+                "%s; %d of %d acknowledged writes are lost"
+                        .formatted(
+                                move.clients().sentence(),
+                                move.lost().size(),
+                                move.clients().acknowledged()));
+        return site.has(move.after().primary())
+                && move.clients().flawless()
+                && move.lost().isEmpty();
+    }
+
+    private void disaster() {
+        try (SiteClients clients = SiteClients.at(lab, Site.values())) {
+            clients.awaitWrites();
+            Screen.say("killing all hosts of site a");
+            lab.sites().kill(Site.A);
+            show(Site.B, "site", "take", "--force", "--reason", "fire", "--confirm", "b");
+            int lost = clients.lostOn(primary()).size();
+            Screen.say(
+                    "%d of %d acknowledged writes are lost: commits do not wait for the other site"
+                            .formatted(lost, clients.report(System.nanoTime()).acknowledged()));
+        }
+    }
+
+    private boolean returned() {
+        try (SiteClients clients = SiteClients.at(lab, Site.B)) {
+            Screen.say("clients write at site b; site a boots");
+            lab.sites().boot(Site.A);
+            String primary = cluster.awaitWhole().primary();
+            int lost = clients.lostOn(lab.node(primary)).size();
+            Screen.say(
+                    "all nodes follow %s; %d of the writes since the disaster are lost"
+                            .formatted(primary, lost));
+            return Site.B.has(primary) && lost == 0;
+        }
+    }
+
+    private PostgresServer primary() {
+        return lab.node(cluster.topology(Site.B).primary());
+    }
+
+    private void show(Site site, String... words) {
+        announce(site, words);
+        Screen.show(cluster.cli(site, words));
+    }
+
+    private static void announce(Site site, String... words) {
+        Screen.say("at site %s: pgbaton %s".formatted(site.label(), String.join(" ", words)));
+    }
+}
