@@ -1,0 +1,131 @@
+package io.pgbaton.lab.sites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.Site;
+import io.pgbaton.lab.host.LabFailure;
+import io.pgbaton.lab.server.PostgresServer;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A second data centre, on real servers. The order only saves a move back to site a. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SitesIT {
+
+    @RegisterExtension private static final SitesLab SITES = new SitesLab(Lab.builder().twoSites());
+
+    @Test
+    @Order(1)
+    void shouldMoveThereAndBackWithoutAFailedStatement() {
+        // Given
+        Site home = SITES.serving();
+
+        // When, Then
+        SITES.assertMovesTo(home.other());
+        SITES.assertMovesTo(home);
+    }
+
+    @Test
+    @Order(2)
+    void shouldFollowThroughAFailoverAtHomeAlthoughItWasAhead() throws SQLException {
+        // Given
+        Lab lab = SITES.lab();
+        Topology before = SITES.servingAtA();
+        before.voters().forEach(voter -> lab.starve(voter, before.primary()));
+        new NodeData(lab.node(before.primary())).createLocally("ahead");
+        for (String far : Site.B.nodes()) {
+            SitesLab.await(
+                    far + " to be ahead",
+                    () -> new NodeData(lab.node(far)).has("ahead").orElse(false));
+        }
+
+        // When
+        lab.kill(before.primary());
+        SITES.awaitEpochAfter(before);
+        lab.healAll();
+        lab.restart(before.primary());
+        Topology after = SITES.cluster().awaitWhole();
+
+        // Then
+        assertThat(after.primary()).isIn(before.voters());
+        assertThat(lab.nodes())
+                .allSatisfy(node -> assertThat(new NodeData(node).has("ahead")).contains(false));
+        assertThat(SITES.recloned()).doesNotContainAnyElementsOf(Site.B.nodes());
+    }
+
+    @Test
+    @Order(3)
+    void shouldServeAfterADisasterAndTakeTheOldSiteBack() throws IOException {
+        // Given
+        Lab lab = SITES.lab();
+        NodeData old = new NodeData(lab.node(SITES.servingAtA().primary()));
+        try (SiteClients atA = SiteClients.at(lab, Site.A)) {
+            SitesLab.await(
+                    "site b to have the clients' table",
+                    () ->
+                            Site.B.nodes().stream()
+                                    .allMatch(
+                                            node ->
+                                                    new NodeData(lab.node(node))
+                                                            .clientRows()
+                                                            .isPresent()));
+            lab.sites().cutLink();
+            atA.awaitWrites();
+            assertSilenceIsNotEnough();
+
+            // When
+            lab.sites().kill(Site.A);
+            atA.stop();
+            PostgresServer primary = lab.node(SITES.force(Site.B).primary());
+            List<Long> onlyAtA = atA.lostOn(primary);
+            try (SiteClients atB = SiteClients.at(lab, Site.B)) {
+                lab.sites().boot(Site.A);
+                SITES.awaitAlert(Site.A, "site-waits");
+                List<String> writableWhileCut = SITES.writable();
+                lab.sites().healLink();
+                Topology after = SITES.cluster().awaitWhole();
+
+                // Then
+                assertThat(writableWhileCut).containsExactly(primary.name());
+                assertThat(after.primary()).isEqualTo(primary.name()).isIn(Site.B.nodes());
+                assertThat(atB.lostOn(primary)).isEmpty();
+            }
+            assertThat(atA.lostOn(primary)).isNotEmpty().isEqualTo(onlyAtA);
+        }
+        SITES.awaitEqualRows();
+        assertThat(SITES.recloned()).isEmpty();
+        assertThat(old.keptFolders()).isNotEmpty();
+        SITES.awaitAlert(Site.A, "site-lost-commits");
+    }
+
+    private static void assertSilenceIsNotEnough() {
+        assertThatThrownBy(
+                        () ->
+                                SITES.cluster()
+                                        .cli(
+                                                Site.B,
+                                                "site",
+                                                "take",
+                                                "--force",
+                                                "--reason",
+                                                "test",
+                                                "--confirm",
+                                                "b"))
+                .isInstanceOfSatisfying(
+                        LabFailure.class,
+                        refusal -> {
+                            assertThat(refusal.what()).endsWith("status 1");
+                            assertThat(refusal.advice()).contains("--fenced");
+                        });
+        assertThat(SITES.writable()).doesNotContainAnyElementsOf(Site.B.nodes());
+    }
+}

@@ -1,0 +1,176 @@
+package io.pgbaton.lab.sites;
+
+import static io.pgbaton.lab.cluster.LabClusterFile.CLUSTER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.lab.ClusterInspector;
+import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.LabBuilder;
+import io.pgbaton.lab.Site;
+import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.RunFolder;
+import io.pgbaton.lab.server.PostgresServer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * The lab of two sites that the tests of a class share. Each begins with a whole cluster, whichever
+ * site serves; after one that failed, the next gets a new lab.
+ */
+final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+    static final Duration SOON = Duration.ofMinutes(2);
+
+    private final LabBuilder builder;
+    private @Nullable Lab running;
+    private Instant began = Instant.EPOCH;
+
+    SitesLab(LabBuilder builder) {
+        this.builder = builder.alertsSoon();
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        if (running == null) {
+            running = builder.start();
+            cluster().adopt();
+        } else {
+            cluster().awaitWhole();
+        }
+        began = Instant.now();
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        if (context.getExecutionException().isPresent() && running != null) {
+            System.err.println(
+                    "Logs of "
+                            + context.getDisplayName()
+                            + ": "
+                            + RunFolder.seenFromOutside(running.run().logs()));
+            afterAll(context);
+        }
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        if (running != null) {
+            running.close();
+            running = null;
+        }
+    }
+
+    Lab lab() {
+        return Objects.requireNonNull(running, "the lab is not started yet");
+    }
+
+    SitesCluster cluster() {
+        return new SitesCluster(lab());
+    }
+
+    /** Which site serves the whole cluster. */
+    Site serving() {
+        return Site.of(cluster().topology(Site.A).primary());
+    }
+
+    /** Has site a serve, which has the nodes for a failover of its own. */
+    Topology servingAtA() {
+        if (serving() != Site.A) {
+            cluster().cli(Site.A, "site", "take");
+            cluster().awaitWhole();
+        }
+        return cluster().topology(Site.A);
+    }
+
+    /** Forces a site to serve, with the word that the other is off; returns its topology. */
+    Topology force(Site site) {
+        cluster()
+                .cli(
+                        site,
+                        "site",
+                        "take",
+                        "--force",
+                        "--fenced",
+                        "--reason",
+                        "test",
+                        "--confirm",
+                        site.label());
+        return cluster().topology(site);
+    }
+
+    /** Waits until the site of a primary has sealed a later epoch, and returns that topology. */
+    Topology awaitEpochAfter(Topology before) {
+        Site site = Site.of(before.primary());
+        await(
+                "an epoch after " + before.epoch(),
+                () -> cluster().topology(site).epoch().compareTo(before.epoch()) > 0);
+        return cluster().topology(site);
+    }
+
+    void awaitAlert(Site site, String alert) {
+        await(
+                "alert %s at site %s".formatted(alert, site.label()),
+                () -> cluster().etcd(site).get(Key.alert(CLUSTER, alert, CLUSTER)).isPresent());
+    }
+
+    /** The names of the nodes that take writes. */
+    List<String> writable() {
+        return new ClusterInspector(lab().nodes())
+                .writable().stream().map(PostgresServer::name).toList();
+    }
+
+    /** The nodes that were copied anew during this test, by the records of their own sites. */
+    List<String> recloned() {
+        return Stream.of(Site.values())
+                .flatMap(
+                        site ->
+                                cluster()
+                                        .etcd(site)
+                                        .below(Key.rejoinsPrefix(CLUSTER), Rejoin.class)
+                                        .stream())
+                .filter(rejoin -> rejoin.how() == Rejoin.How.RECLONED && rejoin.at().isAfter(began))
+                .map(Rejoin::node)
+                .toList();
+    }
+
+    /** Moves the write role under load: no statement fails, and nothing is lost or left behind. */
+    void assertMovesTo(Site site) {
+        PostgresServer old = lab().node(cluster().topology(site.other()).primary());
+        PlannedMove move = PlannedMove.to(site, cluster());
+        assertThat(move.after().primary()).isIn(site.nodes());
+        assertThat(move.clients().flawless()).as(move.clients().sentence()).isTrue();
+        assertThat(move.lost()).isEmpty();
+        assertThat(recloned()).isEmpty();
+        await("the slots on " + old.name() + " to go", () -> new NodeData(old).hasNoSlots());
+    }
+
+    /** Waits until all nodes have the same rows of the clients, who have to be stopped. */
+    void awaitEqualRows() {
+        await(
+                "equal rows on all nodes",
+                () -> {
+                    List<Optional<String>> rows =
+                            lab().nodes().stream()
+                                    .map(node -> new NodeData(node).clientRows())
+                                    .distinct()
+                                    .toList();
+                    return rows.size() == 1 && rows.getFirst().isPresent();
+                });
+    }
+
+    static void await(String what, BooleanSupplier condition) {
+        Await.until(what, SOON, Duration.ofMillis(100), condition);
+    }
+}
