@@ -45,13 +45,16 @@ var Order;
 /** @typedef {{text: string}} */
 var Upgrade;
 
+/** @typedef {{at: string, other: string, nodes: !Array<{node: string, site: string, state: string, completeUntil: (string|undefined)}>}} */
+var Site;
+
 /** @typedef {{nodes: !Object<string, string>}} */
 var Refusal;
 
 /**
  * @typedef {{cluster: string, at: string, decider: ({id: string}|undefined), topology: (!Topology|undefined),
  *     hold: (!Hold|undefined), refusal: (!Refusal|undefined), switchover: (!Order|undefined), failover: (!Order|undefined),
- *     restart: (!Order|undefined), majorUpgrade: (!Upgrade|undefined), toReclone: !Object<string, number>,
+ *     restart: (!Order|undefined), majorUpgrade: (!Upgrade|undefined), site: (!Site|undefined), toReclone: !Object<string, number>,
  *     nodes: !Array<!NodeLine>, pools: !Array<!PoolLine>,
  *     vantages: !Array<!VantageLine>, alerts: !Array<!Alert>, notes: !Array<string>}}
  */

@@ -32,6 +32,7 @@ export function cluster(card) {
     remarks(status),
     recovery(card.recovery, status.at),
     map(status, card.lag),
+    otherSite(status),
     facts(status),
   );
 }
@@ -86,6 +87,22 @@ function remarks(status) {
     .forEach((node) => lines.push(node + ' left the line in epoch ' + status.toReclone[node] + ' and is to be recloned'));
   lines.push(...status.notes);
   return lines.length === 0 ? null : element('ul.remarks', lines.map((line) => element('li', line)));
+}
+
+/**
+ * The nodes of the other site, which no health-monitor here watches.
+ * @param {!Status} status
+ * @return {?Element}
+ */
+function otherSite(status) {
+  const site = status.site;
+  if (!site) {
+    return null;
+  }
+  return element('ul.remarks', site.nodes.filter((node) => node.site === site.other).map((node) => element(
+    'li', element('b', node.node), ' at site ' + node.site + ': ' + node.state
+      + (node.completeUntil ? ', complete until ' + clock(node.completeUntil) : '') + '; as of ' + clock(site.at),
+  )));
 }
 
 /**

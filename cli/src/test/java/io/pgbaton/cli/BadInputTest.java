@@ -53,6 +53,9 @@ class BadInputTest {
                 "restore --to /srv/copy --latest --time 2026-11-21T02:00:00Z | either --time",
                 "restore --to /srv/copy --time 2026-11-21T02:00:00 | '2026-11-21T02:00:00' has no time zone; add Z",
                 "restore --to /srv/copy --time 2036-11-21T02:00:00Z | is yet to come",
+                "site | Missing required subcommand: status, take or ack",
+                "site take --force | --force needs --reason TEXT",
+                "site take --fenced | go with --force only",
                 "node | Missing required subcommand: prepare",
                 "receivers remove | Missing required parameter: 'NAME'",
                 "node prepare --node pg1 | Missing required option: '--data=FOLDER'"
@@ -79,6 +82,7 @@ class BadInputTest {
         "backup list, the file of cluster orders declares no backups; add spec.backup",
         "drill now, the file of cluster orders declares no backups; add spec.backup",
         "restore --to /srv/copy --latest, the file of cluster orders declares no backups",
+        "site take, the cluster file of orders has no spec.sites",
         "history 7, cluster orders has no epoch 7; list them: pgbaton history",
         "apply -f /, / cannot be read (it is a folder)"
     })

@@ -43,9 +43,6 @@ grant select on pg_file_settings to ${control};
 grant pg_read_all_settings, pg_read_all_stats, pg_signal_backend, pg_use_reserved_connections
   to ${control};
 
--- A checkpoint before a primary is stopped to hand the writes to another site.
-grant pg_checkpoint to ${control};
-
 -- Whether a standby would be let in by the node that is the primary next.
 grant execute on function pg_hba_file_rules() to ${control};
 grant select on pg_hba_file_rules to ${control};

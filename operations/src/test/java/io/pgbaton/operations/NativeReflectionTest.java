@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.pgbaton.backup.TakenBackup;
+import io.pgbaton.cluster.domain.SiteNote;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
@@ -48,6 +49,7 @@ class NativeReflectionTest {
         Arrays.stream(EventType.values()).forEach(type -> add(type.record(), written));
         add(ClusterStatus.class, written);
         add(TakenBackup.class, written);
+        Arrays.stream(SiteNote.class.getPermittedSubclasses()).forEach(note -> add(note, written));
         // Two of them are compared by their JSON when a cluster file is applied.
         add(ClusterSpec.class, written);
         add(MonitorClient.Answer.class, written);

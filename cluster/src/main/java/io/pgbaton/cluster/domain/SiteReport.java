@@ -103,7 +103,7 @@ public record SiteReport(
                                             ? ""
                                             : ", which does not answer: nobody is known to serve");
             case REPLACED ->
-                    "Site %s has taken the writes. Site %s takes none, and does not follow yet."
+                    "Site %s has begun to take the writes, and is not seen to serve yet. Site %s takes none."
                             .formatted(other, here);
             case WAITS ->
                     "Site %s was down as a whole, and cannot ask site %s whether that serves: it takes no writes."

@@ -63,4 +63,20 @@ public final class ClusterFiles {
                         .formatted(more),
                 "the test");
     }
+
+    /** The file of a cluster with pg1 to pg3 at site a, and pg4 and pg5 at site b. */
+    public static String twoSitesText(String keys) {
+        return text(5, "pg%d", "10.0.0.%d", "  sites: { first: a, second: b" + keys + " }\n")
+                .replaceAll("([123]) }", "$1, site: a }")
+                .replaceAll("([45]) }", "$1, site: b }");
+    }
+
+    /**
+     * That cluster, as a site sees it.
+     *
+     * @param keys further ones of {@code sites}, each after a comma
+     */
+    public static ClusterSpec atSite(String site, String keys) {
+        return ClusterSpecReader.stored(SiteText.at(twoSitesText(keys), site));
+    }
 }

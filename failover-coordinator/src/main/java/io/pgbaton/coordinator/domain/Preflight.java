@@ -5,6 +5,7 @@ import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.operations.readiness.Readiness;
 import java.util.ArrayList;
@@ -81,6 +82,13 @@ public record Preflight(
                                     .formatted(to, unknown, unfollowed(String.valueOf(to)))));
         }
         spec.pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
+        Sites sites = spec.sites();
+        if (sites != null) {
+            checks.add(
+                    passed(
+                            "site " + sites.other(),
+                            "is not waited for: statements through its pools, if it has any, fail for a moment"));
+        }
         return new SwitchoverReport(topology.primary(), to, checks);
     }
 

@@ -8,6 +8,7 @@ import io.pgbaton.cluster.domain.SwitchoverReport.Check;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Sites;
+import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.operations.readiness.Readiness;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -91,8 +92,12 @@ public record SiteChecks(
         return checks;
     }
 
-    /** At the site that asks for the writes. */
-    public List<Check> taking(Readiness readiness) {
+    /**
+     * At the site that asks for the writes.
+     *
+     * @param parts what is wrong with pgbaton's own parts there
+     */
+    public List<Check> taking(Readiness readiness, List<Finding> parts) {
         List<Check> checks = new ArrayList<>();
         checks.add(held());
         Optional<NodeLook> primary = sight.of(topology.primary()).filter(NodeLook::takesWrites);
@@ -118,6 +123,14 @@ public record SiteChecks(
                             "standby",
                             against.isEmpty(),
                             node.name() + " " + against.orElse("follows " + topology.primary())));
+        }
+        for (Finding finding : parts) {
+            // Without enough monitors a site would serve, and never fail over.
+            checks.add(
+                    new Check(
+                            "services",
+                            !(finding.critical() && finding.kind() == Finding.Kind.MONITOR_MISSING),
+                            finding.text()));
         }
         if (!readiness.told().isEmpty()) {
             checks.add(new Check("to mend", true, String.join("; ", readiness.told())));

@@ -21,6 +21,7 @@ import io.pgbaton.coordinator.recovery.NotRepointed;
 import io.pgbaton.coordinator.recovery.SqlFence;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -37,10 +38,13 @@ final class FarUpkeep {
     private static final Logger LOG = Logger.getLogger(FarUpkeep.class);
     private static final Duration SOON = Duration.ofMillis(200);
     private static final Duration AGAIN = Duration.ofSeconds(2);
+    private static final Duration SEND_AGAIN = Duration.ofSeconds(1);
     private static final Duration SLOTS_AGAIN = Duration.ofSeconds(5);
 
     private final SiteContext site;
     private final Map<String, Astray> astray = new ConcurrentHashMap<>();
+
+    private final Map<String, String> logged = new ConcurrentHashMap<>();
 
     /** A node that cannot follow the primary of an epoch with the data it has. */
     private record Astray(Epoch epoch, Rejoin.How cure) {}
@@ -75,11 +79,23 @@ final class FarUpkeep {
                                         () ->
                                                 new SqlFence(access)
                                                         .fence(node, site.chores()::wanted));
-                            } else if (look.standby() && !look.follows(topology.epoch(), node)) {
-                                site.later(
-                                        "send " + node, AGAIN, () -> send(access, topology, node));
                             }
                         });
+        List<String> apart =
+                sight.far().entrySet().stream()
+                        .filter(
+                                node ->
+                                        node.getValue().standby()
+                                                && !node.getValue()
+                                                        .follows(topology.epoch(), node.getKey()))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (!apart.isEmpty()) {
+            // One after the other: each needs the primary's lock for a moment, and nobody's is
+            // taken away.
+            site.later(
+                    "send", SEND_AGAIN, () -> apart.forEach(node -> send(access, topology, node)));
+        }
         Lsn needed = needed(topology, sight);
         sight.home()
                 .keySet()
@@ -188,8 +204,9 @@ final class FarUpkeep {
         } else if (objection.cure() != null) {
             astray.put(node, new Astray(topology.epoch(), objection.cure()));
         }
-        LOG.infof(
-                "far standby node=%s %s",
-                node, objection == null ? "sent to " + topology.primary() : objection);
+        String outcome = objection == null ? "sent to " + topology.primary() : objection.why();
+        if (!outcome.equals(logged.put(node, outcome))) {
+            LOG.infof("far standby node=%s %s", node, outcome);
+        }
     }
 }

@@ -10,12 +10,16 @@ import io.pgbaton.cluster.domain.SiteRecord;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.Session;
+import io.pgbaton.coordinator.alerts.FollowerWatch;
 import io.pgbaton.coordinator.domain.SiteRole;
 import io.pgbaton.coordinator.domain.SiteSight;
+import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.journal.SiteBook;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.recovery.SqlFence;
+import io.pgbaton.operations.alerts.TellingPace;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,11 +44,27 @@ final class Following {
     private final SiteContext site;
     private final OwnRestarts restarts;
     private final ReadinessWatch readiness;
+    private FollowerWatch parts;
 
     Following(SiteContext site, OwnRestarts restarts, ReadinessWatch readiness) {
         this.site = site;
         this.restarts = restarts;
         this.readiness = readiness;
+        this.parts = watch(site);
+    }
+
+    private static FollowerWatch watch(SiteContext site) {
+        return new FollowerWatch(site.decider(), site.recovery(), TellingPace.of(System::nanoTime));
+    }
+
+    /** This site follows from now on: alerts that stand are taken over. */
+    void begins() {
+        parts = watch(site);
+    }
+
+    /** What is wrong with pgbaton's own parts at this site. */
+    List<Finding> found(Topology followed) {
+        return parts.found(followed);
     }
 
     /** This site has served, or has no topology, and the other one has begun a later epoch. */
@@ -135,6 +155,9 @@ final class Following {
                                         SiteSlots.release(session, topology.epoch());
                                     }
                                 }));
+        if (site.book().open().isEmpty()) {
+            parts.look(topology);
+        }
         if (readiness.due()) {
             // Nothing is promised by a rehearsal, and the far decider's token is not known here.
             site.later(

@@ -40,7 +40,7 @@ final class NodeLooks implements AutoCloseable {
     private static final Duration HURRIED = Duration.ofMillis(20);
 
     /** An answer counts for so long, unless the node is known to be gone. */
-    private static final Duration COUNTS = Duration.ofSeconds(3);
+    static final Duration COUNTS = Duration.ofSeconds(3);
 
     private final ClusterSpec spec;
     private final NodeDialer dialer;

@@ -79,7 +79,7 @@ public final class SiteEngine implements Engine {
         this.restarts = new OwnRestarts(site);
         this.giving = new Giving(site, restarts);
         this.following = new Following(site, restarts, readiness);
-        this.taking = new Taking(site, readiness);
+        this.taking = new Taking(site, readiness, following::found);
         this.orders = new TakeOrders(site, taking);
         this.news = new SiteNews(site);
     }
@@ -140,7 +140,7 @@ public final class SiteEngine implements Engine {
         }
     }
 
-    /** Whether it has not known for a while that it may serve. */
+    /** Whether it has been in a role for a while that should pass at once. */
     private boolean unsure(SiteReport.Role role) {
         return since.known(this, role).compareTo(UNSURE) > 0;
     }
@@ -152,7 +152,7 @@ public final class SiteEngine implements Engine {
         switch (role) {
             case SERVES -> serves(topology, standing.open(), sight);
             case GIVES -> gives(Objects.requireNonNull(standing.open()));
-            case REPLACED -> following.replaced(standing);
+            case REPLACED -> replaced(standing, topology);
             case FOLLOWS -> follows(topology, sight);
             case WAITS -> waits(topology);
         }
@@ -174,13 +174,16 @@ public final class SiteEngine implements Engine {
         if (role == SiteReport.Role.FOLLOWS) {
             home.close();
             home = homes.get();
+            following.begins();
             news.follows();
         }
         last = role;
     }
 
     private void serves(Topology topology, @Nullable Journal open, SiteSight sight) {
-        site.book().site().record(sight::witnessing);
+        if (!sight.home().isEmpty()) {
+            site.book().site().record(sight::witnessing);
+        }
         home.round(topology, open);
         Topology sealed = topology();
         boolean behind =
@@ -212,6 +215,18 @@ public final class SiteEngine implements Engine {
                             .formatted(site.sites().other()),
                     against);
         }
+    }
+
+    private void replaced(SiteRole standing, Topology topology) {
+        if (unsure(SiteReport.Role.REPLACED)) {
+            refusals.tell(
+                    topology.epoch(),
+                    Veto.SITE_WAITS,
+                    "site %s has begun to take the writes, and no primary is seen there; see pgbaton status at that site, or make sure that it does not serve and run here: pgbaton site take --force --reason TEXT"
+                            .formatted(site.sites().other()),
+                    Map.of());
+        }
+        following.replaced(standing);
     }
 
     private void follows(Topology topology, SiteSight sight) {

@@ -6,6 +6,7 @@ import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
+import io.pgbaton.coordinator.alerts.FollowerWatch;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.NodeLook;
 import io.pgbaton.coordinator.domain.Since;
@@ -92,7 +93,9 @@ final class SiteNews {
         for (Store.RawEntry entry : store.list(Key.alertsPrefix(site.spec().name())).entries()) {
             StandingAlert alert = store.read(entry, StandingAlert.class).value();
             // The backup-scheduler keeps its own.
-            if (alert.runbook().startsWith(Alert.PAGE) && !OF_A_FOLLOWER.contains(alert.alert())) {
+            if (alert.runbook().startsWith(Alert.PAGE)
+                    && !OF_A_FOLLOWER.contains(alert.alert())
+                    && !FollowerWatch.looksAfter(alert.alert())) {
                 Alert.ofNode(site.recovery(), alert.subject(), alert.alert()).clear();
             }
         }

@@ -4,6 +4,8 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.SiteTake;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.coordinator.domain.NodeLook;
+import io.pgbaton.coordinator.domain.Since;
 import io.pgbaton.coordinator.domain.SiteSight;
 import io.pgbaton.coordinator.journal.SiteBook;
 import io.pgbaton.coordinator.recovery.SiteTaking;
@@ -20,6 +22,7 @@ final class TakeOrders {
 
     private final SiteContext site;
     private final Taking taking;
+    private final Since since = new Since(System::nanoTime);
 
     TakeOrders(SiteContext site, Taking taking) {
         this.site = site;
@@ -69,7 +72,11 @@ final class TakeOrders {
     }
 
     private void force(SiteTake order, SiteTake.Force force, Topology topology, SiteSight sight) {
-        if (!sight.unasked().isEmpty()) {
+        // An answer from before the order may be the last of a site that was lost just now.
+        boolean stale =
+                since.lasts(this, order.id()).compareTo(NodeLooks.COUNTS) <= 0
+                        && sight.far().values().stream().anyMatch(NodeLook::takesWrites);
+        if (stale || !sight.unasked().isEmpty()) {
             return;
         }
         SiteTake checked = order.checked(site.checks(sight, topology).forced(force));

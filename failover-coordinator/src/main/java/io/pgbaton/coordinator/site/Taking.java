@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.site;
 
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.SiteNote;
 import io.pgbaton.cluster.domain.SiteTake;
@@ -12,6 +13,7 @@ import io.pgbaton.coordinator.domain.NodeLook;
 import io.pgbaton.coordinator.domain.Since;
 import io.pgbaton.coordinator.domain.SiteChecks;
 import io.pgbaton.coordinator.domain.SiteSight;
+import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.journal.SiteBook;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.recovery.Deadline;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
@@ -46,10 +49,12 @@ final class Taking {
 
     private final SiteContext site;
     private final ReadinessWatch readiness;
+    private final Function<Topology, List<Finding>> parts;
     private final Since since = new Since(System::nanoTime);
     private String asked = "";
 
-    Taking(SiteContext site, ReadinessWatch readiness) {
+    Taking(SiteContext site, ReadinessWatch readiness, Function<Topology, List<Finding>> parts) {
+        this.parts = parts;
         this.site = site;
         this.readiness = readiness;
     }
@@ -63,6 +68,7 @@ final class Taking {
         for (Map.Entry<String, Baton> holder : holders(followed, sight).entrySet()) {
             Optional<Journal> claimed = taking.claim(holder.getValue(), holder.getKey());
             if (claimed.isPresent()) {
+                site.book().site().record(sight::witnessing);
                 // A primary that stops sends its standbys all that it has, and then ends their
                 // streams.
                 SiteSight still =
@@ -83,12 +89,16 @@ final class Taking {
     }
 
     private Map<String, Baton> holders(Topology followed, SiteSight sight) {
+        // After a later epoch there, which a person has forced, this site would only be replaced
+        // again.
+        Epoch theirs = site.standing(sight).theirs();
         Map<String, Baton> holders = new TreeMap<>();
         sight.candidates()
                 .forEach(
                         (node, look) -> {
                             Baton baton = look.baton();
                             if (baton != null
+                                    && baton.epoch().compareTo(theirs) >= 0
                                     && baton.canBeTaken(
                                             site.sites(), followed.epoch(), look.promise())) {
                                 holders.put(node, baton);
@@ -104,7 +114,9 @@ final class Taking {
             return;
         }
         List<SwitchoverReport.Check> checks =
-                new ArrayList<>(site.checks(sight, followed).taking(readiness.now()));
+                new ArrayList<>(
+                        site.checks(sight, followed)
+                                .taking(readiness.now(), parts.apply(followed)));
         boolean dryRun =
                 order.dryRun() || !checks.stream().allMatch(SwitchoverReport.Check::passed);
         if (sight.of(followed.primary()).filter(NodeLook::takesWrites).isEmpty()) {

@@ -78,11 +78,22 @@ final class SitesDemo {
     }
 
     private void disaster() {
-        try (SiteClients clients = SiteClients.at(lab, Site.values())) {
+        try (SiteClients clients = SiteClients.at(lab, Site.A)) {
             clients.awaitWrites();
-            Screen.say("killing all hosts of site a");
+            Screen.say("cutting the link, and a little later killing all hosts of site a");
+            lab.sites().cutLink();
+            clients.awaitWrites();
             lab.sites().kill(Site.A);
-            show(Site.B, "site", "take", "--force", "--reason", "fire", "--confirm", "b");
+            show(
+                    Site.B,
+                    "site",
+                    "take",
+                    "--force",
+                    "--fenced",
+                    "--reason",
+                    "fire",
+                    "--confirm",
+                    "b");
             int lost = clients.lostOn(primary()).size();
             Screen.say(
                     "%d of %d acknowledged writes are lost: commits do not wait for the other site"
@@ -92,7 +103,8 @@ final class SitesDemo {
 
     private boolean returned() {
         try (SiteClients clients = SiteClients.at(lab, Site.B)) {
-            Screen.say("clients write at site b; site a boots");
+            Screen.say("clients write at site b; the link is back, and site a boots");
+            lab.sites().healLink();
             lab.sites().boot(Site.A);
             String primary = cluster.awaitWhole().primary();
             int lost = clients.lostOn(lab.node(primary)).size();

@@ -7,15 +7,18 @@ import io.pgbaton.lab.Site;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.host.LabFailure;
+import io.pgbaton.lab.server.Secrets.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The cluster of a lab with two sites, as a person at either of them deals with it. */
 public record SitesCluster(Lab lab) {
 
     /** Applies the cluster file at both sites, and waits until the cluster is whole. */
     public void adopt() {
+        lab.nodes().getFirst().asSuperuser("GRANT pg_checkpoint TO " + Role.CONTROL.user());
         apply(UnaryOperator.identity());
         awaitWhole();
     }
@@ -26,6 +29,17 @@ public record SitesCluster(Lab lab) {
         for (Site site : Site.values()) {
             cli(site, "apply", "-f", file, "--site", site.label());
         }
+    }
+
+    /** Applies the cluster file at one site, with further options. */
+    public void apply(Site site, String... options) {
+        String file = new SitesClusterFile(lab).write(UnaryOperator.identity()).toString();
+        cli(
+                site,
+                Stream.concat(
+                                Stream.of("apply", "-f", file, "--site", site.label()),
+                                Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     /**

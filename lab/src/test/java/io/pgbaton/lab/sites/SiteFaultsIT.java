@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.Site;
+import io.pgbaton.lab.adoption.EtcdData;
+import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
@@ -103,6 +105,7 @@ class SiteFaultsIT {
         try (SiteClients clients = SiteClients.at(lab, Site.A)) {
             lab.sites().cutLink();
             lab.sites().kill(Site.B);
+            removeOldWal(clients, before.primary());
 
             // When
             lab.kill(before.primary());
@@ -115,10 +118,7 @@ class SiteFaultsIT {
                         return now.pending() == null && now.voters().contains(before.primary());
                     });
             SITES.cluster().cli(Site.A, "switchover", "--to", before.primary());
-            for (int segment = 0; segment < SEGMENTS; segment++) {
-                clients.awaitWrites();
-                lab.node(before.primary()).asSuperuser("SELECT pg_switch_wal();\nCHECKPOINT;\n");
-            }
+            removeOldWal(clients, before.primary());
             lab.sites().healLink();
             lab.sites().boot(Site.B);
             Topology after = SITES.cluster().awaitWhole();
@@ -129,6 +129,68 @@ class SiteFaultsIT {
         }
         SITES.awaitEqualRows();
         assertThat(SITES.recloned()).doesNotContainAnyElementsOf(Site.B.nodes());
+    }
+
+    /** On each node of site a, as far as no slot keeps it. */
+    private static void removeOldWal(SiteClients clients, String primary) {
+        for (int segment = 0; segment < SEGMENTS; segment++) {
+            SITES.lab().node(primary).asSuperuser("SELECT pg_switch_wal();\nCHECKPOINT;\n");
+            clients.awaitWrites();
+            Site.A.nodes().forEach(node -> SITES.lab().node(node).asSuperuser("CHECKPOINT;\n"));
+        }
+    }
+
+    /** It was replaced, and that is no lost etcd. */
+    @Test
+    void shouldFollowWhenTheOldSiteReturnsWithAnEmptyEtcd() {
+        // Given
+        Lab lab = SITES.lab();
+        Topology before = SITES.servingAtA();
+        try (SiteClients atA = SiteClients.at(lab, Site.A)) {
+            lab.sites().cutLink();
+            atA.awaitWrites();
+            lab.sites().kill(Site.A);
+        }
+        Topology forced = SITES.force(Site.B);
+        lab.sites().healLink();
+
+        // When
+        new EtcdData(lab, "etcd1").lose();
+        lab.start(Site.A.coordinator());
+        SITES.cluster().apply(Site.A, "--recover", LabClusterFile.CLUSTER);
+        lab.sites().boot(Site.A);
+        Topology after = SITES.cluster().awaitWhole();
+
+        // Then
+        assertThat(after.epoch()).isEqualTo(forced.epoch());
+        SITES.awaitEqualRows();
+        assertThat(SITES.keptSince(before.primary())).isTrue();
+    }
+
+    @Test
+    void shouldServeAfterAPowerCutOnAPersonsWordWhileTheOtherSiteIsSilent() {
+        // Given
+        Lab lab = SITES.lab();
+        SITES.servingAtA();
+        try (SiteClients clients = SiteClients.at(lab, Site.A)) {
+            lab.sites().cutLink();
+            clients.awaitWrites();
+            lab.sites().kill(Site.A);
+            lab.sites().boot(Site.A);
+            SITES.awaitAlert(Site.A, "site-waits");
+            assertThat(SITES.writable()).isEmpty();
+
+            // When
+            SITES.force(Site.A);
+            clients.awaitWrites();
+            lab.sites().healLink();
+            Topology after = SITES.cluster().awaitWhole();
+
+            // Then
+            assertThat(after.primary()).isIn(Site.A.nodes());
+            assertThat(clients.lostOn(lab.node(after.primary()))).isEmpty();
+        }
+        SITES.awaitEqualRows();
     }
 
     static Stream<Arguments> interruptions() {

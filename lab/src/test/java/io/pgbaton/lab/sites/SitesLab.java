@@ -45,6 +45,12 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
     public void beforeEach(ExtensionContext context) {
         if (running == null) {
             running = builder.start();
+            // As PostgreSQL comes: only slots keep WAL.
+            running.nodes()
+                    .forEach(
+                            node ->
+                                    node.asSuperuser(
+                                            "ALTER SYSTEM SET wal_keep_size = 0;\nSELECT pg_reload_conf();\n"));
             cluster().adopt();
         } else {
             cluster().awaitWhole();
@@ -172,5 +178,18 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
 
     static void await(String what, BooleanSupplier condition) {
         Await.until(what, SOON, Duration.ofMillis(100), condition);
+    }
+
+    /** Whether a node has kept data aside during this test. */
+    boolean keptSince(String node) {
+        return cluster()
+                .etcd(Site.of(node))
+                .below(Key.rejoinsPrefix(CLUSTER), Rejoin.class)
+                .stream()
+                .anyMatch(
+                        rejoin ->
+                                rejoin.node().equals(node)
+                                        && rejoin.kept() != null
+                                        && rejoin.at().isAfter(began));
     }
 }

@@ -120,7 +120,7 @@ public final class NodeLines {
         if (!said.inRecovery() || receiver == null) {
             return null;
         }
-        Stream<ClusterSpec.Node> declared = spec == null ? Stream.of() : spec.nodes().stream();
+        Stream<ClusterSpec.Node> declared = spec == null ? Stream.of() : spec.allNodes().stream();
         return declared.filter(other -> other.host().equals(receiver.senderHost()))
                 .filter(other -> other.port() == receiver.senderPort())
                 .map(ClusterSpec.Node::name)

@@ -33,11 +33,19 @@ public final class Findings {
         WaitingWrites.of(spec, topology, judgement, evidence).ifPresent(found::add);
         found.addAll(
                 MissingStandbys.of(spec, topology.primary(), evidence, following, toldElsewhere));
-        found.addAll(BlindSpots.of(spec, topology.primary(), evidence, parts));
-        found.addAll(missingParts(spec.name(), parts));
+        found.addAll(ofParts(spec, topology, evidence, parts));
         if (letsPoolsIn(judgement.verdict())) {
             found.addAll(shutPools(parts));
         }
+        return found;
+    }
+
+    /** Looks at pgbaton's own parts alone: a site needs them the day it serves. */
+    public static List<Finding> ofParts(
+            ClusterSpec spec, Topology topology, Evidence evidence, Parts parts) {
+        List<Finding> found =
+                new ArrayList<>(BlindSpots.of(spec, topology.primary(), evidence, parts));
+        found.addAll(missingParts(spec.name(), parts));
         return found;
     }
 

@@ -1,0 +1,137 @@
+package io.pgbaton.cli.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.cli.CommandConsole;
+import io.pgbaton.cli.Samples;
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteReport;
+import io.pgbaton.cluster.domain.SiteTake;
+import io.pgbaton.cluster.domain.SwitchoverReport;
+import io.pgbaton.cluster.spec.ClusterFiles;
+import io.pgbaton.cluster.spec.SiteText;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.StoredSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The commands at site b, whose decider answers while they wait. */
+class SiteCommandsTest {
+    private static final Key<SiteTake> ORDER = Key.siteTake("orders");
+    private static final SwitchoverReport.Check LOST =
+            new SwitchoverReport.Check(SiteTake.LOST, true, "what came after noon");
+
+    private final CommandConsole console = new CommandConsole();
+    private final List<SiteTake> asked = new ArrayList<>();
+
+    SiteCommandsTest() {
+        console.store
+                .put(
+                        Key.file("orders"),
+                        new StoredSpec(
+                                SiteText.at(ClusterFiles.twoSitesText(""), "b"),
+                                "ann",
+                                CommandConsole.NOW))
+                .put(Key.topology("orders"), Samples.adopted());
+        console.whileWaiting =
+                () -> {
+                    SiteTake order = console.store.get(ORDER).orElseThrow().value();
+                    asked.add(order);
+                    SiteTake checked = order.checked(List.of(LOST));
+                    console.store.put(
+                            ORDER,
+                            checked.over()
+                                    ? checked
+                                    : checked.ended(SiteTake.State.DONE, "site b serves"));
+                };
+    }
+
+    @Test
+    void shouldSayWhatIsLostBeforeTheNameIsTypedAndAfter() {
+        // Given
+        console.typed = Optional.of("b");
+
+        // When
+        int exit = console.run("site", "take", "--force", "--reason", "fire");
+
+        // Then
+        assertThat(exit).isZero();
+        assertThat(console.questions).containsExactly("Type the site's name to go on: ");
+        assertThat(console.out())
+                .containsSubsequence(
+                        "what came after noon", "site b serves", "lost: what came after noon");
+    }
+
+    @Test
+    void shouldOrderNothingAtASiteThatWasNotMeant() {
+        // When
+        int exit = console.run("site", "take", "--force", "--reason", "fire", "--confirm", "a");
+
+        // Then
+        assertThat(exit).isEqualTo(1);
+        assertThat(console.err()).contains("\"a\" is not the site's name, b; nothing was done");
+        assertThat(asked).singleElement().matches(SiteTake::dryRun);
+    }
+
+    @Test
+    void shouldNotShowAnOldReportAsThePresent() {
+        // Given
+        console.store.put(
+                Key.siteReport("orders"),
+                new SiteReport(
+                        CommandConsole.NOW.minusSeconds(600),
+                        "b",
+                        "a",
+                        SiteReport.Role.FOLLOWS,
+                        true,
+                        CommandConsole.NOW.minusSeconds(600),
+                        List.of(),
+                        List.of()));
+
+        // When
+        int exit = console.run("site", "status");
+
+        // Then
+        assertThat(exit).isEqualTo(1);
+        assertThat(console.out()).startsWith("What the sites do is not known");
+    }
+
+    @Test
+    void shouldForgetWhatWasKeptOnceSomebodyHasSeenToIt() {
+        // Given
+        Key<Rejoin> key = Key.rejoin("orders", new Epoch(2000), "pg4");
+        console.store.put(
+                key,
+                new Rejoin(
+                        "pg4",
+                        new Epoch(2000),
+                        Rejoin.How.REWOUND,
+                        null,
+                        CommandConsole.NOW,
+                        false,
+                        "/srv/kept"));
+
+        // When
+        console.run("site", "ack");
+
+        // Then
+        assertThat(console.out()).isEqualTo("pg4: /srv/kept stays until you delete it\n");
+        assertThat(console.store.get(key).orElseThrow().value().kept()).isNull();
+    }
+
+    @Test
+    void shouldSendWhatIsForTheOtherSiteThere() {
+        // When
+        console.run("restart");
+        console.run("switchover", "--to", "pg2");
+
+        // Then
+        assertThat(console.err())
+                .contains(
+                        "site b follows, and a rolling restart is for the site that serves",
+                        "pg2 is at site a");
+    }
+}

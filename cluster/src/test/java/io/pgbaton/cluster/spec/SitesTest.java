@@ -1,0 +1,87 @@
+package io.pgbaton.cluster.spec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pgbaton.cluster.domain.Epoch;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SitesTest {
+    private static final Sites A = Objects.requireNonNull(ClusterFiles.atSite("a", "").sites());
+    private static final Sites B = Objects.requireNonNull(ClusterFiles.atSite("b", "").sites());
+
+    @Test
+    void shouldShowEachSiteItsOwnNodes() {
+        // When
+        ClusterSpec b = ClusterFiles.atSite("b", "");
+
+        // Then
+        assertThat(b.nodes()).extracting(ClusterSpec.Node::name).containsExactly("pg4", "pg5");
+        assertThat(b.farNodes()).isEqualTo(ClusterFiles.atSite("a", "").nodes());
+        assertThat(b.node("pg1")).isPresent();
+        assertThat(b.engine()).isEqualTo(ClusterSpec.Engine.STREAMING);
+    }
+
+    @Test
+    void I15_shouldGiveEachEpochToOneSite() {
+        assertThat(LongStream.range(0, 4200).mapToObj(Epoch::new))
+                .allSatisfy(
+                        epoch -> {
+                            assertThat(A.owns(epoch)).isNotEqualTo(B.owns(epoch));
+                            for (Sites site : List.of(A, B)) {
+                                Sites other = site.equals(A) ? B : A;
+                                assertThat(site.after(epoch))
+                                        .isGreaterThan(epoch)
+                                        .matches(site::owns);
+                                assertThat(site.beyond(epoch))
+                                        .isGreaterThan(
+                                                other.owns(epoch) ? epoch : other.after(epoch))
+                                        .matches(site::owns);
+                            }
+                        });
+    }
+
+    @Test
+    void shouldHideTheClusterFromVersionsWithoutSites() {
+        // When
+        String stored = SiteText.at(ClusterFiles.twoSitesText(""), "a");
+
+        // Then
+        assertThat(FirstReleaseFormat.of(stored, ClusterSpecReader.stored(stored))).isEmpty();
+        assertThat(
+                        YamlTree.text(
+                                YamlTree.value(
+                                        YamlTree.value(YamlTree.read(stored, false), "spec"),
+                                        "engine")))
+                .isNotIn("streaming", "patroni");
+        assertThat(SiteText.at(stored, "a")).isEqualTo(stored);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "5, site: b | 5 | spec.nodes[4].site: is missing",
+                "5, site: b | 5, site: c | c is no site of spec.sites; write a or b",
+                "5, site: b | 5, site: b, promotable: false | site b needs 2 promotable nodes to serve by itself, and has 1",
+                "second: b | second: a | a is the first site's name",
+                "second: b | second: b, maxlag: 2m | did you mean maxLag?",
+                "sites: { first: a, second: b } | rejoin: { reclone: ask } | needs spec.sites",
+                "engine: streaming | engine: patroni | two sites are led over plain streaming replication only"
+            },
+            quoteCharacter = '`')
+    void shouldRefuseSitesThatCannotWork(String good, String bad, String told) {
+        // Given
+        String yaml = ClusterFiles.twoSitesText("").replace(good, bad);
+
+        // When, Then
+        assertThatThrownBy(() -> ClusterSpecReader.read(yaml, "a test"))
+                .isInstanceOf(InvalidSpec.class)
+                .hasMessageContaining(told);
+    }
+}

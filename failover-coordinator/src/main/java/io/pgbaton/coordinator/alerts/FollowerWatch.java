@@ -1,0 +1,56 @@
+package io.pgbaton.coordinator.alerts;
+
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.coordinator.adapter.StoreRollback;
+import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.finding.Finding;
+import io.pgbaton.coordinator.domain.finding.Findings;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Calls a person where the monitors, pools or etcd of a site that follows are not as they were
+ * declared.
+ */
+public final class FollowerWatch {
+    private final DeciderContext decider;
+    private final RecoveryContext context;
+    private final PartsWatch parts;
+    private final LastingFindings lasting;
+    private final PoolsBehind pools;
+
+    /**
+     * @param nanos a monotonic clock
+     */
+    public FollowerWatch(DeciderContext decider, RecoveryContext context, LongSupplier nanos) {
+        this.decider = decider;
+        this.context = context;
+        this.parts = new PartsWatch(decider, context.spec(), nanos);
+        this.lasting = new LastingFindings(decider.store(), context, nanos);
+        this.pools = new PoolsBehind(decider.store(), context, nanos);
+    }
+
+    /** Whether this ends an alert of that name once it is over. */
+    public static boolean looksAfter(String alert) {
+        return alert.equals(PoolsBehind.ALERT)
+                || Arrays.stream(Finding.Kind.values())
+                        .anyMatch(kind -> kind.label().equals(alert));
+    }
+
+    /** What is so now. */
+    public List<Finding> found(Topology followed) {
+        return Findings.ofParts(context.spec(), followed, decider.evidence().now(), parts.now());
+    }
+
+    /** Tells what lasts, unless it has looked a moment ago. */
+    public void look(Topology followed) {
+        if (lasting.due()) {
+            Alert.ofCluster(context, StoreRollback.LOST).clear();
+            lasting.look(found(followed));
+            pools.look(followed);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.pgbaton.coordinator.domain;
+
+import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.Marker;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.SlotNames;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterFiles;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a site sees of pg1 to pg3 at site a, and of pg4 and pg5 at site b; nobody answers unless it
+ * is said.
+ */
+final class Sights {
+    static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
+
+    private final ClusterSpec spec;
+    private final Map<String, NodeLook> looks = new HashMap<>();
+    private final Set<String> refusing = new HashSet<>();
+    private final Set<String> unasked = new HashSet<>();
+
+    Sights(String site, String keys) {
+        this.spec = ClusterFiles.atSite(site, keys);
+    }
+
+    static Topology topology(long number, String primary, String voter) {
+        Epoch epoch = new Epoch(number);
+        return new Topology(
+                epoch,
+                primary,
+                new DurabilityRule(epoch, primary, new TreeSet<>(Set.of(voter)), 1),
+                null,
+                1,
+                NOON,
+                "a test");
+    }
+
+    Sights primary(String node, long epoch) {
+        looks.put(node, look(false, null, new Marker(new Epoch(epoch), node, Lsn.ZERO), NOON));
+        return this;
+    }
+
+    /**
+     * One that follows the primary of an epoch, and has its heartbeats until so many seconds ago.
+     */
+    Sights standby(String node, long epoch, String primary, int behind) {
+        looks.put(
+                node,
+                look(
+                        true,
+                        SlotNames.of(new Epoch(epoch), node),
+                        new Marker(new Epoch(epoch), primary, Lsn.ZERO),
+                        NOON.minusSeconds(behind)));
+        return this;
+    }
+
+    Sights refusing(String... nodes) {
+        refusing.addAll(List.of(nodes));
+        return this;
+    }
+
+    Sights unasked(String node) {
+        unasked.add(node);
+        return this;
+    }
+
+    SiteSight now() {
+        return new SiteSight(
+                spec,
+                looks,
+                refusing,
+                unasked,
+                looks.entrySet().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        Map.Entry::getKey, node -> node.getValue().promise())));
+    }
+
+    private static NodeLook look(
+            boolean standby, @Nullable String slot, Marker marker, Instant heartbeat) {
+        return new NodeLook(
+                "7",
+                "100.5",
+                "2.36",
+                new Promise(marker.epoch(), 9),
+                standby,
+                false,
+                false,
+                slot,
+                Lsn.ZERO,
+                heartbeat,
+                marker,
+                null,
+                List.of());
+    }
+}

@@ -1,0 +1,134 @@
+package io.pgbaton.coordinator.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.cluster.domain.SiteReport;
+import io.pgbaton.cluster.domain.SiteTake;
+import io.pgbaton.cluster.domain.SwitchoverReport.Check;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.coordinator.domain.finding.Finding;
+import io.pgbaton.operations.readiness.Readiness;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Site b, while site a has served last. */
+class SiteChecksTest {
+    private static final Topology AT_A = Sights.topology(5, "pg1", "pg2");
+
+    private final Sights b =
+            new Sights("b", "").standby("pg4", 5, "pg1", 9).standby("pg5", 5, "pg1", 4);
+
+    @Test
+    void shouldNeedAPersonsWordForEachNodeThatIsSilent() {
+        assertThat(objections(forced(b.refusing("pg1", "pg2"), false)))
+                .singleElement()
+                .asString()
+                .contains("no word from pg3", "--fenced");
+        assertThat(objections(forced(b, true))).isEmpty();
+        assertThat(objections(forced(b.refusing("pg3"), false))).isEmpty();
+    }
+
+    @Test
+    void shouldNeverForceASiteBesideAPrimaryThatAnswers() {
+        assertThat(objections(forced(b.primary("pg2", 6), true)))
+                .singleElement()
+                .asString()
+                .contains("pg2 answers and takes writes");
+    }
+
+    @Test
+    void shouldNotForceASiteThatCouldNotCommit() {
+        assertThat(objections(forced(new Sights("b", "").standby("pg4", 5, "pg1", 0), true)))
+                .singleElement()
+                .asString()
+                .contains("only pg4 answers");
+    }
+
+    @Test
+    void shouldTellWhatIsLostByTheFurthestNode() {
+        assertThat(forced(b, true).getLast().detail()).contains("after 2026-12-01T11:59:56Z");
+    }
+
+    /** Its own heartbeats are later than what it has of the other site. */
+    @Test
+    void shouldNotCallASiteCompleteThatHasNotReturnedYet() {
+        // Given
+        Sights returning =
+                new Sights("b", "").standby("pg4", 1000, "pg5", 0).standby("pg5", 1000, "pg5", 0);
+
+        // When
+        SiteReport report = report(returning, null);
+
+        // Then
+        assertThat(forced(returning, true).getLast().detail()).startsWith("not known");
+        assertThat(report.told(Sights.NOON))
+                .endsWith("until when its data are complete is not known.");
+        assertThat(SiteReports.behind(report, returning.now().spec(), AT_A)).hasSize(2);
+    }
+
+    @Test
+    void shouldNameWhoIsBehindAndKeepWhatWasKnownOfThoseThatAreGone() {
+        // Given
+        SiteReport before = report(b.primary("pg1", 5).standby("pg4", 5, "pg1", 61), null);
+
+        // When
+        SiteReport gone = report(new Sights("b", ""), before);
+
+        // Then
+        assertThat(SiteReports.behind(before, b.now().spec(), AT_A))
+                .containsExactly("pg4 (follows, complete until 2026-12-01T11:58:59Z)");
+        assertThat(before.told(Sights.NOON))
+                .isEqualTo(
+                        "Site a serves. Site b follows; its data are complete until 2026-12-01T11:59:56Z, 4 s behind.");
+        assertThat(gone.completeUntil()).isEqualTo(before.completeUntil());
+        assertThat(before.told(Sights.NOON.plusSeconds(31)))
+                .startsWith("What the sites do is not known");
+    }
+
+    @Test
+    void shouldAskForTheWritesOnlyWhileAllItsNodesFollow() {
+        assertThat(objections(checks(b).taking(Readiness.GOOD, List.of())))
+                .singleElement()
+                .asString()
+                .contains("--force");
+        assertThat(objections(checks(b.primary("pg1", 5)).taking(Readiness.GOOD, List.of())))
+                .isEmpty();
+        assertThat(
+                        objections(
+                                checks(b.standby("pg5", 4, "pg1", 0))
+                                        .taking(Readiness.GOOD, List.of())))
+                .containsExactly("pg5 does not follow pg1");
+    }
+
+    @Test
+    void shouldNotAskForTheWritesWhereNobodyWouldWatchThePrimary() {
+        // Given
+        List<Finding> parts =
+                List.of(
+                        new Finding(Finding.Kind.MONITOR_MISSING, "a", true, "no monitor"),
+                        new Finding(Finding.Kind.KAFKA_AWAY, "orders", false, "no Kafka"));
+
+        // When, Then
+        assertThat(objections(checks(b.primary("pg1", 5)).taking(Readiness.GOOD, parts)))
+                .containsExactly("no monitor");
+    }
+
+    private static SiteReport report(Sights sights, @Nullable SiteReport before) {
+        return SiteReports.of(
+                sights.now(), SiteReport.Role.FOLLOWS, AT_A, List.of(), before, Sights.NOON);
+    }
+
+    private static List<Check> forced(Sights sights, boolean fenced) {
+        return checks(sights).forced(new SiteTake.Force("fire", fenced));
+    }
+
+    private static SiteChecks checks(Sights sights) {
+        return new SiteChecks(sights.now(), AT_A, null, Map.of());
+    }
+
+    private static List<String> objections(List<Check> checks) {
+        return checks.stream().filter(check -> !check.passed()).map(Check::detail).toList();
+    }
+}

@@ -1,0 +1,107 @@
+package io.pgbaton.operations.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterFiles;
+import io.pgbaton.cluster.spec.SiteText;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.MemoryStore;
+import io.pgbaton.cluster.store.StoredSpec;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Files with sites, at an etcd whose cluster is adopted. */
+class SiteChangesTest {
+    private static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
+    private static final String ONE = ClusterFiles.text(3, "pg%d", "10.0.0.%d", "");
+    private static final String TWO = ClusterFiles.twoSitesText("");
+
+    private final MemoryStore store = new MemoryStore();
+
+    @Test
+    void shouldAddASiteAndRememberWhichThisIs() {
+        // Given
+        adopted(ONE, 7, "pg2", "pg3");
+        ((Admitted) check(TWO, "a")).store("ann", NOON);
+
+        // When
+        Checked again = ClusterFile.read(TWO, "a test").check(store, null);
+
+        // Then
+        assertThat(again)
+                .isInstanceOfSatisfying(
+                        Admitted.class, file -> assertThat(file.inForce()).isTrue());
+        assertThat(store.get(Key.spec("orders"))).isEmpty();
+    }
+
+    @Test
+    void shouldAskWhichSiteThisIs() {
+        assertThat(told(ClusterFile.read(TWO, "a test").check(store, null)))
+                .contains("--site a or --site b");
+        assertThat(told(check(ONE, "a"))).contains("has no spec.sites");
+    }
+
+    @Test
+    void I15_shouldRefuseASiteThatDoesNotOwnWhatItHas() {
+        // Given
+        adopted(ONE, 1003, "pg2", "pg3");
+
+        // When, Then
+        assertThat(told(check(TWO, "a"))).contains("exchange sites.first and sites.second");
+        assertThat(told(check(TWO, "b"))).contains("say --site a");
+        assertThat(check(TWO.replace("first: a, second: b", "first: b, second: a"), "a"))
+                .isInstanceOf(Admitted.class);
+    }
+
+    @Test
+    void I3_shouldRefuseToSendAVoterToTheOtherSite() {
+        // Given
+        adopted(ClusterFiles.text(5, "pg%d", "10.0.0.%d", ""), 2, "pg2", "pg4");
+
+        // When, Then
+        assertThat(told(check(TWO, "a"))).contains("pg4 votes here");
+    }
+
+    @Test
+    void I15_shouldRefuseWhatWouldLetTwoDecidersLeadTheSameNodes() {
+        // Given
+        adopted(SiteText.at(TWO, "b"), 2, "pg2", "pg3");
+
+        // When, Then
+        assertThat(told(check(TWO, "a"))).contains("this etcd is that of site b");
+        assertThat(told(check(TWO.replace("first: a, second: b", "first: b, second: a"), "b")))
+                .contains("keep them");
+        assertThat(told(check(TWO.replace("3, site: a", "3, site: b"), "b")))
+                .contains("pg3 is to be at the other site");
+        assertThat(told(ClusterFile.read(ONE, "a test").check(store, null)))
+                .contains("this site follows");
+    }
+
+    private void adopted(String yaml, long number, String... voters) {
+        Epoch epoch = new Epoch(number);
+        store.put(Key.spec("orders"), new StoredSpec(yaml, "ann", NOON))
+                .put(
+                        Key.topology("orders"),
+                        new Topology(
+                                epoch,
+                                "pg1",
+                                new DurabilityRule(epoch, "pg1", new TreeSet<>(List.of(voters)), 1),
+                                null,
+                                1,
+                                NOON,
+                                "adopted"));
+    }
+
+    private Checked check(String yaml, String site) {
+        return ClusterFile.read(yaml, "a test").at(site).check(store, null);
+    }
+
+    private static String told(Checked checked) {
+        return ((Refused) checked).told();
+    }
+}

@@ -1,0 +1,167 @@
+package io.pgbaton.operations.rejoin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Fork;
+import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteRecord;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterFiles;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** pg1 of site a is about to start. */
+class SitePreparationTest {
+    private static final Preparation START = new Preparation.AsItIs("as usual");
+    private static final Topology HOME = topology(5, "pg1", "pg2", 2);
+    private static final Topology FAR = topology(1000, "pg4", "pg5", 3);
+    private static final SiteRecord WITNESSED = SiteRecord.NONE.witnessedBy(Map.of("pg2", "100.5"));
+
+    private final Map<String, SitePreparation.Word> words = new HashMap<>();
+    private final List<String> asked = new ArrayList<>();
+    private ClusterSpec spec = ClusterFiles.atSite("a", "");
+
+    @Test
+    void shouldNotAskTheOtherSiteWhileAWitnessRuns() {
+        // Given
+        says("pg2", "100.5", 5);
+
+        // When, Then
+        assertThat(primary(WITNESSED)).isEqualTo(START);
+        assertThat(asked).containsExactly("pg2", "pg3");
+    }
+
+    @Test
+    void I15_shouldWaitAfterAnOutageUntilTheOtherSiteAnswers() {
+        // Given
+        says("pg2", "900.5", 5);
+        Preparation alone = primary(WITNESSED);
+        says("pg4", "1", 5);
+        Preparation answered = primary(WITNESSED);
+        says("pg5", "1", 1000);
+
+        // When
+        Preparation replaced = primary(WITNESSED);
+
+        // Then
+        assertThat(alone).isInstanceOf(Preparation.Wait.class);
+        assertThat(answered).isEqualTo(START);
+        assertThat(replaced).isEqualTo(new Preparation.Wait("site b has taken the writes"));
+    }
+
+    @Test
+    void shouldServeAfterAnOutageWhereTheFileSaysSoUnlessItKnowsBetter() {
+        // Given
+        spec = ClusterFiles.atSite("a", ", afterOutage: serve");
+
+        // When, Then
+        assertThat(primary(WITNESSED)).isEqualTo(START);
+        assertThat(primary(WITNESSED.replaced(new Epoch(1000))))
+                .isInstanceOf(Preparation.Wait.class);
+    }
+
+    @Test
+    void I13_shouldNotRewindALogWhoseTimelineTheOtherSiteMayOwnToo() {
+        // Given
+        SiteRecord left =
+                SiteRecord.NONE.leaving(
+                        new SiteRecord.Left(
+                                new Epoch(5),
+                                new Fork(1, Lsn.parse("0/500"), null),
+                                true,
+                                new TreeSet<>(Set.of("pg1"))));
+
+        // When, Then
+        assertThat(follower(left, 1)).isEqualTo(follow(false));
+        assertThat(follower(left, 2)).isEqualTo(follow(true));
+        assertThat(follower(SiteRecord.NONE, 2)).isEqualTo(follow(false));
+        assertThat(follower(SiteRecord.NONE, 3)).isEqualTo(follow(true));
+    }
+
+    @Test
+    void shouldRewindAStandbyThatIsAheadOnlyAfterAShutdownInGoodOrder() {
+        // Given
+        SiteRecord ahead = SiteRecord.NONE.withAstray(Map.of("pg1", Rejoin.How.REWOUND));
+        SiteRecord gone = SiteRecord.NONE.withAstray(Map.of("pg1", Rejoin.How.RECLONED));
+
+        // When, Then
+        assertThat(standby(ahead, true, false)).isEqualTo(follow(false));
+        assertThat(standby(ahead, false, true)).isEqualTo(START);
+        assertThat(standby(gone, true, false)).isEqualTo(START);
+        assertThat(standby(gone, false, true)).isEqualTo(follow(true));
+        assertThat(standby(SiteRecord.NONE, true, true)).isEqualTo(START);
+    }
+
+    private Preparation primary(SiteRecord record) {
+        return of(HOME, record, START, false, false, new SitePreparation.Data(2, false));
+    }
+
+    private Preparation follower(SiteRecord record, int timeline) {
+        return of(
+                FAR,
+                record,
+                follow(false),
+                false,
+                false,
+                new SitePreparation.Data(timeline, false));
+    }
+
+    private Preparation standby(SiteRecord record, boolean stopped, boolean mayReclone) {
+        return of(FAR, record, START, true, mayReclone, new SitePreparation.Data(2, stopped));
+    }
+
+    private Preparation of(
+            Topology topology,
+            SiteRecord record,
+            Preparation usual,
+            boolean standby,
+            boolean mayReclone,
+            SitePreparation.Data data) {
+        return new SitePreparation(
+                        spec, new Preparation.Known(topology, null, null, List.of()), record)
+                .of(
+                        usual,
+                        new Preparation.Node(
+                                "pg1", new Promise(new Epoch(5), 9), standby, mayReclone),
+                        data,
+                        nodes -> {
+                            List<String> names =
+                                    nodes.stream().map(ClusterSpec.Node::name).toList();
+                            asked.addAll(names);
+                            Map<String, SitePreparation.Word> answers = new HashMap<>(words);
+                            answers.keySet().retainAll(names);
+                            return answers;
+                        });
+    }
+
+    private void says(String node, String started, long promised) {
+        words.put(node, new SitePreparation.Word(started, new Promise(new Epoch(promised), 9)));
+    }
+
+    private static Preparation follow(boolean cloneOnly) {
+        return new Preparation.Follow("pg4", FAR.epoch(), cloneOnly);
+    }
+
+    private static Topology topology(long number, String primary, String voter, int timeline) {
+        Epoch epoch = new Epoch(number);
+        return new Topology(
+                epoch,
+                primary,
+                new DurabilityRule(epoch, primary, new TreeSet<>(Set.of(voter)), 1),
+                null,
+                timeline,
+                Instant.EPOCH,
+                "a test");
+    }
+}
