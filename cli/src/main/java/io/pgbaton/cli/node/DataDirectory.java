@@ -186,7 +186,7 @@ final class DataDirectory {
         }
     }
 
-    /** Where a copy stays of what the node had when its site served last, in this epoch. */
+    /** Where a copy stays of what the node had before it followed this epoch of the other site. */
     Path keptOf(Epoch epoch) {
         return relocation.of("kept-" + epoch);
     }

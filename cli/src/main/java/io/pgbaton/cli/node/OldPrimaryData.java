@@ -82,8 +82,13 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
 
     private boolean rewound(ClusterSpec.Node source, ClusterSpec spec) {
         Optional<Path> lent = SeparateConfiguration.lend(work, binaries);
+        Optional<SiteSlot> slot = SiteSlot.of(work);
         try {
-            return binaries.rewind(work, source, spec);
+            boolean rewound = binaries.rewind(work, source, spec);
+            if (rewound) {
+                slot.ifPresent(SiteSlot::putBack);
+            }
+            return rewound;
         } finally {
             lent.ifPresent(DataDirectory::delete);
         }

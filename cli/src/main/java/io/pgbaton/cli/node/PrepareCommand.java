@@ -263,16 +263,19 @@ final class PrepareCommand implements Callable<Integer> {
     private Optional<PreparationPlan> plan(Store store, DataDirectory directory) {
         try {
             return Optional.of(
-                    PreparationPlan.at(
-                            ClusterSnapshot.read(store, top.cluster(store)),
-                            node,
-                            spec ->
-                                    new Preparation.Node(
-                                            node,
-                                            directory.promise(),
-                                            directory.standby(),
-                                            mayReclone(spec)),
-                            site(directory)));
+                    site(directory)
+                            .afterAsking(
+                                    () ->
+                                            PreparationPlan.at(
+                                                    ClusterSnapshot.read(store, top.cluster(store)),
+                                                    node,
+                                                    spec ->
+                                                            new Preparation.Node(
+                                                                    node,
+                                                                    directory.promise(),
+                                                                    directory.standby(),
+                                                                    mayReclone(spec)),
+                                                    site(directory))));
         } catch (StoreUnavailable e) {
             silence = silence(e);
             return Optional.empty();

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,11 +20,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code node prepare} has to find out, and to keep, where the cluster has two sites. */
 final class SiteTurn {
-    /** The replication role may read both; the promise is loaded by the step that raises it. */
+    /** The replication role may read both. A promise is loaded before its node is promoted. */
     private static final String WORD =
             "select extract(epoch from pg_postmaster_start_time())::text, coalesce(current_setting('"
                     + Promise.SETTING
@@ -33,6 +35,9 @@ final class SiteTurn {
     private final DataDirectory directory;
     private final Binaries binaries;
     private final Consumer<String> tell;
+
+    private final Map<List<ClusterSpec.Node>, Map<String, SitePreparation.Word>> answers =
+            new HashMap<>();
 
     /** As it was found: a rewind changes it. */
     private SitePreparation.@Nullable Data data;
@@ -46,7 +51,28 @@ final class SiteTurn {
 
     /** What is to be done with the node, by this and by what the other nodes say. */
     Preparation amend(SitePreparation sites, Preparation usual, Preparation.Node own) {
-        return sites.of(usual, own, data(), nodes -> ask(nodes, sites.spec()));
+        return sites.of(
+                usual,
+                own,
+                data(),
+                nodes -> answers.computeIfAbsent(nodes, all -> ask(all, sites.spec())));
+    }
+
+    /**
+     * Plans by what the store says after other nodes were asked: that takes seconds where they are
+     * silent, and another node may have been promoted meanwhile.
+     *
+     * @param planning reads the store, and {@linkplain #amend amends} what it finds
+     */
+    <T> T afterAsking(Supplier<T> planning) {
+        answers.clear();
+        while (true) {
+            int asked = answers.size();
+            T plan = planning.get();
+            if (answers.size() == asked) {
+                return plan;
+            }
+        }
     }
 
     private SitePreparation.Data data() {

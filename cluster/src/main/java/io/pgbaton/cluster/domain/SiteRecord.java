@@ -4,10 +4,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a site's decider has found out of the two sites, and that its successor and {@code pgbaton
@@ -16,32 +13,29 @@ import org.jspecify.annotations.Nullable;
  * @param replacedIn the newest epoch of the other site that was seen while this one served
  * @param witnesses node to when its server started, as of when this site last knew that it serves:
  *     one that still runs since then shows that the site was not down as a whole
- * @param left what this site's nodes may have beyond the line that is served now; null: nothing
+ * @param left node to where the other site has left the line that it may still be on, until it
+ *     follows
  * @param astray standbys here that cannot follow the far primary with the data they have
  */
 public record SiteRecord(
         Epoch replacedIn,
         Map<String, String> witnesses,
-        @Nullable Left left,
+        Map<String, Left> left,
         Map<String, Rejoin.How> astray) {
     /** Of a site that has found out nothing yet. */
-    public static final SiteRecord NONE = new SiteRecord(Epoch.NONE, Map.of(), null, Map.of());
+    public static final SiteRecord NONE = new SiteRecord(Epoch.NONE, Map.of(), Map.of(), Map.of());
 
     /**
      * Where the other site has left this site's line.
      *
-     * @param epoch the last one in which this site served
-     * @param forced whether this site had not handed the writes over
-     * @param nodes those that have not followed the new line yet
+     * @param epoch of the other site, in which this one began to follow
+     * @param forced whether this site is not known to have handed the writes over
      */
-    public record Left(Epoch epoch, Fork fork, boolean forced, SortedSet<String> nodes) {
-        public Left {
-            nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
-        }
-    }
+    public record Left(Epoch epoch, Fork fork, boolean forced) {}
 
     public SiteRecord {
         witnesses = Collections.unmodifiableSortedMap(new TreeMap<>(witnesses));
+        left = Collections.unmodifiableSortedMap(new TreeMap<>(left));
         astray = Collections.unmodifiableSortedMap(new TreeMap<>(astray));
     }
 
@@ -53,8 +47,11 @@ public record SiteRecord(
         return new SiteRecord(replacedIn, starts, left, astray);
     }
 
-    public SiteRecord leaving(Left where) {
-        return new SiteRecord(replacedIn, witnesses, where, astray);
+    /** A node that has not returned from an earlier time is still where it was left then. */
+    public SiteRecord leaving(Collection<String> nodes, Left where) {
+        Map<String, Left> all = new TreeMap<>(left);
+        nodes.forEach(node -> all.putIfAbsent(node, where));
+        return new SiteRecord(replacedIn, witnesses, all, astray);
     }
 
     public SiteRecord withAstray(Map<String, Rejoin.How> nodes) {
@@ -63,21 +60,14 @@ public record SiteRecord(
 
     /** This record once these nodes are on the line that is served. */
     public SiteRecord returned(Collection<String> nodes) {
-        if (left == null) {
-            return this;
-        }
-        SortedSet<String> away = new TreeSet<>(left.nodes());
-        away.removeAll(nodes);
-        return new SiteRecord(
-                replacedIn,
-                witnesses,
-                away.isEmpty() ? null : new Left(left.epoch(), left.fork(), left.forced(), away),
-                astray);
+        Map<String, Left> away = new TreeMap<>(left);
+        away.keySet().removeAll(nodes);
+        return new SiteRecord(replacedIn, witnesses, away, astray);
     }
 
     /** Where the line was left that this node may still be on; empty where it has returned. */
     public Optional<Left> leftBehind(String node) {
-        return Optional.ofNullable(left).filter(where -> where.nodes().contains(node));
+        return Optional.ofNullable(left.get(node));
     }
 
     /** Whether a server that started then has run since this site last knew that it serves. */

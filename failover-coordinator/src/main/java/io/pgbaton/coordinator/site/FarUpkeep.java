@@ -199,6 +199,12 @@ final class FarUpkeep {
 
     private void send(NodeAccess access, Topology topology, String node) {
         NotRepointed objection = new FollowerRepair(access, topology).repair(node);
+        if (objection == null && starves(node, topology.primary())) {
+            objection =
+                    new NotRepointed(
+                            "needs WAL that " + topology.primary() + " does not have",
+                            Rejoin.How.RECLONED);
+        }
         if (objection == null) {
             astray.remove(node);
         } else if (objection.cure() != null) {
@@ -207,6 +213,17 @@ final class FarUpkeep {
         String outcome = objection == null ? "sent to " + topology.primary() : objection.why();
         if (!outcome.equals(logged.put(node, outcome))) {
             LOG.infof("far standby node=%s %s", node, outcome);
+        }
+    }
+
+    /** Not knowing replaces nobody's data. */
+    private boolean starves(String node, String primary) {
+        try (Session standby = site.looks().open(node);
+                Session source = site.looks().open(primary)) {
+            return SiteSlots.cameTooLate(standby, source);
+        } catch (NodeException e) {
+            LOG.debugf("WAL not looked for node=%s cause=%s", node, e.getMessage());
+            return false;
         }
     }
 }

@@ -25,9 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
@@ -84,8 +82,15 @@ final class Following {
                         note -> {
                             site.book().load();
                             SiteRecord record = book.record().orElse(SiteRecord.NONE);
-                            if (!standing.ours().equals(Epoch.NONE)) {
-                                record = record.leaving(left(standing, note));
+                            // Its store may be empty, and its nodes down: then only the other site
+                            // knows that it has served.
+                            if (note.left() != null || !standing.ours().equals(Epoch.NONE)) {
+                                record =
+                                        record.leaving(
+                                                site.spec().nodes().stream()
+                                                        .map(ClusterSpec.Node::name)
+                                                        .toList(),
+                                                left(standing, note));
                             }
                             LOG.warnf(
                                     "follows site=%s epoch=%s",
@@ -99,15 +104,12 @@ final class Following {
      * Where the other site's line has nothing of this one's, no timeline here is known to be
      * shared.
      */
-    private SiteRecord.Left left(SiteRole standing, SiteNote.Serving note) {
+    private static SiteRecord.Left left(SiteRole standing, SiteNote.Serving note) {
         Journal open = standing.open();
         return new SiteRecord.Left(
-                standing.ours(),
+                note.topology().epoch(),
                 Objects.requireNonNullElse(note.left(), new Fork(0, Lsn.ZERO, null)),
-                open == null || !open.gives(),
-                site.spec().nodes().stream()
-                        .map(ClusterSpec.Node::name)
-                        .collect(Collectors.toCollection(TreeSet::new)));
+                open == null || !open.gives());
     }
 
     /** The other site serves. */

@@ -5,7 +5,9 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Since;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**
@@ -21,6 +23,8 @@ final class OwnRestarts {
     private final SiteContext site;
     private final Since since = new Since(System::nanoTime);
 
+    private final Set<String> tried = new HashSet<>();
+
     OwnRestarts(SiteContext site) {
         this.site = site;
     }
@@ -32,7 +36,8 @@ final class OwnRestarts {
 
     /** It is a standby that cannot follow with the data it has. */
     void astray(String node, Rejoin.How cure) {
-        boolean copied = cure == Rejoin.How.RECLONED;
+        // Only its host knows whether a rewind can help: one restart tells.
+        boolean copied = cure == Rejoin.How.RECLONED || (since.isDue(node) && !tried.add(node));
         boolean asks = copied && site.spec().rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC;
         later(
                 node,
@@ -48,6 +53,7 @@ final class OwnRestarts {
      */
     void returned(String node) {
         since.postpone(node, Duration.ZERO);
+        tried.remove(node);
         Alert.ofNode(site.recovery(), node, ALERT).clear();
     }
 

@@ -60,6 +60,28 @@ final class SiteSlots {
                 NodeLooks.PATIENCE);
     }
 
+    /**
+     * Whether a standby without an archive has replayed all that it has, and waits for a segment
+     * that is older than all of the primary's. No slot tells that, where the primary made its own
+     * after it had removed the segment.
+     */
+    static boolean cameTooLate(Session standby, Session primary) throws NodeException {
+        String wanted =
+                standby.query(
+                                """
+        select greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())::text from pg_stat_activity
+         where backend_type = 'startup' and wait_event = 'RecoveryRetrieveRetryInterval' and current_setting('restore_command') = ''
+        """,
+                                NodeLooks.PATIENCE)
+                        .single();
+        return wanted != null
+                && primary.query(
+                                "select min(substr(name, 9) collate \"C\") > substr(pg_walfile_name(%s), 9) from pg_ls_waldir() where name ~ '^[0-9A-F]{24}$'"
+                                        .formatted(Sql.literal(wanted)),
+                                NodeLooks.PATIENCE)
+                        .isTrue();
+    }
+
     private static void dropUpTo(Session node, Epoch epoch) throws NodeException {
         node.query(
                 "select pg_drop_replication_slot(slot_name) from pg_replication_slots where not active and substring(slot_name from '^pgbaton_([0-9]{1,15})_')::bigint <= "

@@ -53,8 +53,15 @@ final class TakeOrders {
                                             topology.primary(),
                                             topology.epoch())));
         } else if (!order.waiting()) {
-            if (role == SiteReport.Role.FOLLOWS && !open) {
-                book.answer(order.ended(SiteTake.State.GIVEN_UP, topology.why()));
+            if (role != SiteReport.Role.SERVES && !open) {
+                book.answer(
+                        order.ended(
+                                SiteTake.State.GIVEN_UP,
+                                "the newest epoch is %s, of %s (%s)"
+                                        .formatted(
+                                                topology.epoch(),
+                                                topology.primary(),
+                                                topology.why())));
             }
         } else if (force != null && !serves) {
             force(order, force, topology, sight);

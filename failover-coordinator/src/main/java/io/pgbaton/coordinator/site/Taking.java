@@ -68,7 +68,7 @@ final class Taking {
         for (Map.Entry<String, Baton> holder : holders(followed, sight).entrySet()) {
             Optional<Journal> claimed = taking.claim(holder.getValue(), holder.getKey());
             if (claimed.isPresent()) {
-                site.book().site().record(sight::witnessing);
+
                 // A primary that stops sends its standbys all that it has, and then ends their
                 // streams.
                 SiteSight still =
@@ -152,6 +152,8 @@ final class Taking {
     }
 
     private void begin(SiteTake order, Topology followed, SiteSight sight) {
+        // The other site has just answered. Where this one boots with a baton, it has to ask again.
+        site.book().site().record(sight::witnessing);
         try (PoolPauses.Look pools = site.pauses().look();
                 Session primary = site.looks().open(followed.primary())) {
             Journal awaiting =

@@ -118,7 +118,6 @@ class SiteFaultsIT {
                         return now.pending() == null && now.voters().contains(before.primary());
                     });
             SITES.cluster().cli(Site.A, "switchover", "--to", before.primary());
-            removeOldWal(clients, before.primary());
             lab.sites().healLink();
             lab.sites().boot(Site.B);
             Topology after = SITES.cluster().awaitWhole();
@@ -129,6 +128,38 @@ class SiteFaultsIT {
         }
         SITES.awaitEqualRows();
         assertThat(SITES.recloned()).doesNotContainAnyElementsOf(Site.B.nodes());
+    }
+
+    @Test
+    void shouldCopyAFarNodeAnewThatNeedsWalWhichNobodyHas() {
+        // Given
+        Lab lab = SITES.lab();
+        Topology before = SITES.servingAtA();
+        try (SiteClients clients = SiteClients.at(lab, Site.A)) {
+            lab.sites().cutLink();
+            Site.A.nodes()
+                    .forEach(
+                            node ->
+                                    lab.node(node)
+                                            .asSuperuser(
+                                                    "ALTER SYSTEM SET max_slot_wal_keep_size = '2MB';\nSELECT pg_reload_conf();\n"));
+            removeOldWal(clients, before.primary());
+            Site.A.nodes()
+                    .forEach(
+                            node ->
+                                    lab.node(node)
+                                            .asSuperuser(
+                                                    "ALTER SYSTEM RESET max_slot_wal_keep_size;\nSELECT pg_reload_conf();\n"));
+            SITES.cluster().cli(Site.A, "switchover");
+        }
+
+        // When
+        lab.sites().healLink();
+        SITES.cluster().awaitWhole();
+
+        // Then
+        SITES.awaitEqualRows();
+        assertThat(SITES.recloned()).containsAll(Site.B.nodes());
     }
 
     /** On each node of site a, as far as no slot keeps it. */

@@ -76,15 +76,23 @@ class SitePreparationTest {
         // Given
         SiteRecord left =
                 SiteRecord.NONE.leaving(
+                        List.of("pg1"),
                         new SiteRecord.Left(
-                                new Epoch(5),
-                                new Fork(1, Lsn.parse("0/500"), null),
-                                true,
-                                new TreeSet<>(Set.of("pg1"))));
+                                FAR.epoch(), new Fork(1, Lsn.parse("0/500"), null), true));
 
         // When, Then
         assertThat(follower(left, 1)).isEqualTo(follow(false));
         assertThat(follower(left, 2)).isEqualTo(follow(true));
+        assertThat(
+                        follower(
+                                left.leaving(
+                                        List.of("pg1"),
+                                        new SiteRecord.Left(
+                                                new Epoch(3000),
+                                                new Fork(2, Lsn.ZERO, null),
+                                                false)),
+                                2))
+                .isEqualTo(follow(true));
         assertThat(follower(SiteRecord.NONE, 2)).isEqualTo(follow(false));
         assertThat(follower(SiteRecord.NONE, 3)).isEqualTo(follow(true));
     }
