@@ -3,15 +3,16 @@ package io.pgbaton.coordinator.model;
 /**
  * How much may still happen from outside: what keeps a world finite.
  *
- * @param epochs the highest epoch that a recovery may begin
+ * @param epochs the highest epoch that a recovery may begin; of two sites each begins as many as
+ *     one would
  * @param commits of clients
  * @param kills of nodes, at any moment
  * @param leases that are lost
- * @param drops of replication connections
+ * @param drops of replication connections, and of the link between two sites
  * @param delays: waits that are given up although they would have come to an end
  * @param rules changes of the rule
- * @param switchovers planned ones
- * @param suspicions that are written
+ * @param switchovers planned ones, also to the other site
+ * @param suspicions that are written, and pauses for a baton that has not come
  * @param beside how many repairs and fences of strays a decider has under way at once
  */
 record Budget(

@@ -6,35 +6,81 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** What does not change in a world: its setup, the cluster file, and what the runs have shown. */
+/**
+ * What does not change in a world: its setup, the cluster file, and what the runs have shown. Of
+ * two sites each has its own.
+ */
 final class Cluster {
 
     final WorldSetup setup;
     final ClusterSpec spec;
     final TaskExecution.Book book;
     final List<String> nodes;
+
+    /** Its name; empty where there is one site. */
+    final String site;
+
+    /** The other site; this one where there is none. */
+    final Cluster far;
+
+    private final boolean[] home;
+
     private final Map<String, Integer> byConninfo = new HashMap<>();
     private final Map<Integer, List<ClusterSpec>> files = new HashMap<>();
 
     Cluster(WorldSetup setup, TaskExecution.Book book) {
+        this(setup, book, setup.sites() ? "a" : "", null);
+    }
+
+    private Cluster(
+            WorldSetup setup, TaskExecution.Book book, String site, @Nullable Cluster first) {
         this.setup = setup;
-        this.spec = setup.spec();
+        this.site = site;
+        this.spec = setup.sites() ? setup.specAt(site) : setup.spec();
         this.book = book;
         this.nodes = setup.nodes();
-        for (String to : nodes) {
+        for (ClusterSpec.Node to : spec.allNodes()) {
             for (String from : nodes) {
-                byConninfo.put(Conninfo.of(spec, from, to), nodes.indexOf(to));
+                byConninfo.put(Conninfo.of(spec, from, to.name()), nodes.indexOf(to.name()));
             }
         }
+        this.home = new boolean[nodes.size()];
+        spec.nodes().forEach(node -> home[setup.nodes().indexOf(node.name())] = true);
+        if (first != null) {
+            this.far = first;
+        } else {
+            this.far = setup.sites() ? new Cluster(setup, book, "b", this) : this;
+        }
+    }
+
+    /** This site, and then the other one, if any. */
+    List<Cluster> sites() {
+        return far == this ? List.of(this) : List.of(this, far);
+    }
+
+    /** Whether a node is at this site. */
+    boolean has(int node) {
+        return home[node];
+    }
+
+    /** Whether a node is at any site. */
+    boolean declares(int node) {
+        return has(node) || far.has(node);
+    }
+
+    /** The site of a node. */
+    Cluster siteOf(int node) {
+        return has(node) ? this : far;
     }
 
     /**
      * Cluster files that somebody may have applied instead: one that asks for n acknowledgements,
-     * one more or one less, and wants everybody or all but one.
+     * one more or one less, and wants everybody or all but one. Of two sites nobody applies any.
      */
     List<ClusterSpec> files(int n) {
-        return files.computeIfAbsent(n, this::written);
+        return setup.sites() ? List.of(spec) : files.computeIfAbsent(n, this::written);
     }
 
     private List<ClusterSpec> written(int n) {

@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.model;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.RecoveryPhase;
+import io.pgbaton.cluster.domain.SiteRecord;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Json;
@@ -13,9 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,16 @@ final class Etcd {
 
     /** What is remembered of these; then it begins anew. */
     private static final int REMEMBERED = 50_000;
+
+    /** The steps of a journal that somebody decides by. */
+    private static final Set<String> DECISIVE =
+            Set.of(
+                    Journal.GIVEN_UP,
+                    Journal.UNFOLLOWED,
+                    Journal.GIVING,
+                    Journal.KEPT,
+                    Journal.AWAITING,
+                    Journal.TAKING);
 
     /**
      * A key and its value.
@@ -95,6 +108,13 @@ final class Etcd {
         SortedMap<String, Entry> entries = new TreeMap<>();
         put(entries, write(Key.topology(WorldSetup.CLUSTER), topology), 1);
         put(entries, write(Key.epoch(WorldSetup.CLUSTER, topology.epoch()), first), 1);
+        return new Etcd(entries, 2, 2, topology);
+    }
+
+    /** Of a site that has never served: a copy of the other's topology. */
+    static Etcd following(Topology topology) {
+        SortedMap<String, Entry> entries = new TreeMap<>();
+        put(entries, write(Key.topology(WorldSetup.CLUSTER), topology), 1);
         return new Etcd(entries, 2, 2, topology);
     }
 
@@ -186,6 +206,11 @@ final class Etcd {
         return read(Key.refusal(WorldSetup.CLUSTER));
     }
 
+    /** What the decider has found out of the two sites. */
+    SiteRecord site() {
+        return read(Key.site(WorldSetup.CLUSTER)).orElse(SiteRecord.NONE);
+    }
+
     private <T> Optional<T> read(Key<T> key) {
         return Optional.ofNullable(entries.get(key.path()))
                 .map(e -> value(e.raw().json(), key.type()));
@@ -257,9 +282,14 @@ final class Etcd {
     }
 
     private static Journal timeless(Journal journal) {
+        return only(DECISIVE::contains, journal);
+    }
+
+    /** A journal with these of its steps, and without their times. */
+    static Journal only(Predicate<String> steps, Journal journal) {
         List<Journal.Step> told = new ArrayList<>();
         for (Journal.Step step : journal.steps()) {
-            if (step.name().equals(Journal.GIVEN_UP) || step.name().equals(Journal.UNFOLLOWED)) {
+            if (steps.test(step.name())) {
                 told.add(new Journal.Step(step.name(), WorldSetup.NOW, 0, step.detail()));
             }
         }
@@ -295,6 +325,8 @@ final class Etcd {
                     + journal.epoch()
                     + " "
                     + phase
+                    + (journal.gives() ? " gives" : "")
+                    + (journal.awaits() ? " awaits" : "")
                     + (candidate == null ? "" : " " + candidate.rule());
         }
         if (json != null && path.equals(Key.topology(WorldSetup.CLUSTER).path())) {

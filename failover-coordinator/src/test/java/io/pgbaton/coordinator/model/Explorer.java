@@ -130,7 +130,7 @@ final class Explorer {
 
     private @Nullable String deadEnd(World world) {
         Healing.End end = Healing.of(world, lost);
-        return end.serves()
+        return end.serves() || end.needsAPerson()
                 ? null
                 : "it cannot become healthy again: "
                         + String.join("\n   then ", end.steps())

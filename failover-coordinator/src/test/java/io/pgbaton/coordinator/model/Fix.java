@@ -58,5 +58,11 @@ enum Fix {
     /** H7: an epoch that was given up before anybody was sent to its candidate does not count. */
     UNFOLLOWED_FORGOTTEN,
     /** I10: a recovery with an open journal is gone on with by whoever decides next. */
-    JOURNAL_RESUMED
+    JOURNAL_RESUMED,
+    /** I15: a site keeps the writes by the promise of every far node, not of y alone. */
+    EVERY_FAR_NODE,
+    /** I15: a site keeps the writes by promises, not by its journal alone. */
+    KEPT_BY_PROMISE,
+    /** I15: the journal says {@code giving} before the baton is written. */
+    GIVING_FIRST
 }

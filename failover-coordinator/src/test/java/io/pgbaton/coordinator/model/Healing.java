@@ -1,13 +1,16 @@
 package io.pgbaton.coordinator.model;
 
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.coordinator.domain.Quorum;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * The faults stop: every node that can comes back, a decider decides, what is under way arrives.
@@ -25,22 +28,49 @@ final class Healing {
     private final List<Object> steps = new ArrayList<>();
     private final Map<Task, Integer> tried = new HashMap<>();
     private final Map<Integer, Integer> restarted = new HashMap<>();
-    private boolean stuck;
+    private final Set<Cluster> stuck = new HashSet<>();
+    private final List<Cluster> sites;
 
     private Healing(World world, Set<Integer> lost) {
         this.world = world;
         this.lost = lost;
+        this.sites = world.cluster.sites();
     }
 
     /**
      * How it ended.
      *
-     * @param serves whether a sealed primary takes and acknowledges writes
+     * @param serves whether a sealed primary takes and acknowledges writes, at one site and no more
      * @param whole whether each other node follows it as well
      * @param world as it is then
      * @param moves what happened; a million of them are told by nobody
      */
     record End(boolean serves, boolean whole, World world, List<Object> moves) {
+
+        /**
+         * The dead end that is known (docs/model.md): the site that takes has lost its candidate in
+         * mid-promotion, which was then started without {@code node prepare}.
+         */
+        boolean needsAPerson() {
+            return !serves
+                    && world.violation == null
+                    && world.cluster.sites().stream().map(world::at).anyMatch(End::halfPromoted);
+        }
+
+        private static boolean halfPromoted(World site) {
+            return !site.cluster.has(site.primary())
+                    && Quorum.unsealed(site.etcd.topology(), site.etcd.epochs()).stream()
+                            .anyMatch(
+                                    record -> {
+                                        int node =
+                                                site.cluster.index(
+                                                        Objects.requireNonNull(record.rule())
+                                                                .primary());
+                                        return ModelDecider.serves(site, node)
+                                                && !site.nodes[node].log.promotedIn(
+                                                        (int) record.epoch().number());
+                                    });
+        }
 
         List<String> steps() {
             return moves.stream().map(Object::toString).toList();
@@ -55,7 +85,12 @@ final class Healing {
     static End of(World from, Set<Integer> lost) {
         World world = from.copy();
         world.budget = Budget.epochs(world.etcd.highestEpoch() + 4);
-        world.depose(RunningTask.State.STOPPED);
+        world.cut = false;
+        for (Cluster site : from.cluster.sites()) {
+            world.turn(site);
+            world.depose(RunningTask.State.STOPPED);
+        }
+        world.turn(from.cluster);
         lost.forEach(world::kill);
         return new Healing(world, lost).run();
     }
@@ -63,7 +98,10 @@ final class Healing {
     private End run() {
         Set<Long> seen = new HashSet<>();
         for (int step = 0; step < LONGEST; step++) {
-            if (!goesOn() && !returns() && !begins(seen)) {
+            if (!goesOn()
+                    && !returns()
+                    && !atAnySite(() -> begins(seen))
+                    && !atAnySite(this::restarts)) {
                 return end();
             }
             Invariants.check(world);
@@ -72,6 +110,16 @@ final class Healing {
             }
         }
         return end();
+    }
+
+    private boolean atAnySite(BooleanSupplier happens) {
+        for (Cluster site : sites) {
+            world.turn(site);
+            if (happens.getAsBoolean()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean goesOn() {
@@ -101,26 +149,30 @@ final class Healing {
     }
 
     private boolean begins(Set<Long> seen) {
-        Optional<Task> task = ModelDecider.next(world, stuck);
+        boolean before = stuck.contains(world.cluster);
+        Optional<Task> task = SiteDecider.next(world, before);
         if (task.isPresent()) {
-            boolean before = stuck;
-            stuck = world.etcd.open().isPresent();
-            return seen.add(StateHash.of(world.hash(), before ? 1 : 0))
-                    ? happens(new Move.Begin(task.get(), 0))
-                    : restarts();
+            if (world.etcd.open().isPresent()) {
+                stuck.add(world.cluster);
+            } else {
+                stuck.remove(world.cluster);
+            }
+            return seen.add(StateHash.of(world.hash(), world.cluster.site + before))
+                    && happens(new Move.Begin(task.get(), 0));
         }
-        for (Task keeping : ModelDecider.keeping(world)) {
+        for (Task keeping : SiteDecider.keeping(world)) {
             if (tried.merge(keeping, 1, Integer::sum) <= TRIES) {
                 return happens(new Move.Begin(keeping, 0));
             }
         }
-        return restarts();
+        return false;
     }
 
     /** The restart command: whoever cannot be what it is comes back, and is prepared. */
     private boolean restarts() {
         for (int i = 0; i < world.nodes.length; i++) {
-            boolean wanted = world.nodes[i].up && (misplaced(i) || waitedFor(i));
+            boolean wanted =
+                    world.cluster.has(i) && world.nodes[i].up && (misplaced(i) || waitedFor(i));
             if (wanted && restarted.merge(i, 1, Integer::sum) <= TRIES) {
                 steps.add("restarted: " + world.cluster.name(i));
                 world.kill(i);
@@ -136,7 +188,8 @@ final class Healing {
         return world.etcd.open().isEmpty()
                 && i != world.primary()
                 && (node.standby
-                        ? ModelDecider.onRecord(world, i) && !ModelDecider.follows(world, i)
+                        ? (ModelDecider.onRecord(world, i) || SiteLooks.astray(world, i))
+                                && !ModelDecider.follows(world, i)
                         : node.readOnly);
     }
 
@@ -151,23 +204,40 @@ final class Healing {
     }
 
     private End end() {
+        List<Cluster> serving =
+                sites.stream()
+                        .filter(
+                                site -> {
+                                    world.turn(site);
+                                    return serves();
+                                })
+                        .toList();
+        boolean serves = serving.size() == 1;
+        world.turn(serves ? serving.getFirst() : sites.getFirst());
+        boolean whole = serves;
+        for (int i = 0; i < world.nodes.length; i++) {
+            whole &=
+                    i == world.primary()
+                            || lost.contains(i)
+                            || !world.cluster.declares(i)
+                            || ModelDecider.follows(world, i);
+        }
+        return new End(serves, whole, world, steps);
+    }
+
+    private boolean serves() {
         int primary = world.primary();
         Node node = world.nodes[primary];
         Topology topology = world.etcd.topology();
-        boolean serves =
-                world.etcd.adopted()
-                        && world.etcd.open().isEmpty()
-                        && node.up
-                        && !node.standby
-                        && !node.readOnly
-                        && topology.rules().stream()
-                                .anyMatch(rule -> rule.names().matches(node.names.text()))
-                        && acknowledges(primary);
-        boolean whole = serves;
-        for (int i = 0; i < world.nodes.length; i++) {
-            whole &= i == primary || lost.contains(i) || ModelDecider.follows(world, i);
-        }
-        return new End(serves, whole, world, steps);
+        return world.etcd.adopted()
+                && world.cluster.has(primary)
+                && world.etcd.open().isEmpty()
+                && node.up
+                && !node.standby
+                && !node.readOnly
+                && topology.rules().stream()
+                        .anyMatch(rule -> rule.names().matches(node.names.text()))
+                && acknowledges(primary);
     }
 
     private boolean acknowledges(int primary) {

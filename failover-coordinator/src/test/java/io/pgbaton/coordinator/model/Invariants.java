@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.model;
 
+import io.pgbaton.cluster.domain.Topology;
 import java.util.Map;
 
 /** What must never be. */
@@ -43,8 +44,30 @@ final class Invariants {
         if (world.violation != null) {
             return;
         }
-        long sealed = world.etcd.topology().epoch().number();
-        Wal log = world.nodes[world.primary()].log;
+        check(world, world.etcd.topology());
+        if (world.farEtcd != null) {
+            check(world, world.farEtcd.topology());
+            // Where a fix is off, what comes of it is to be seen.
+            if (world.cluster.setup.off().isEmpty()
+                    && leads(world.cluster, world.etcd)
+                    && leads(world.cluster.far, world.farEtcd)) {
+                world.violation = "both sites may promote, or serve";
+            }
+        }
+    }
+
+    /**
+     * Whether a site's store lets it give the writes to a node, or says that one has them (I15).
+     */
+    private static boolean leads(Cluster site, Etcd store) {
+        return store.open()
+                .map(open -> !open.gives() && !open.awaits())
+                .orElse(!site.spec.isFar(store.topology().primary()));
+    }
+
+    private static void check(World world, Topology topology) {
+        long sealed = topology.epoch().number();
+        Wal log = world.nodes[world.cluster.index(topology.primary())].log;
         for (Map.Entry<Integer, Wal> acknowledged : world.acknowledged.entrySet()) {
             if (acknowledged.getKey() <= sealed && !acknowledged.getValue().within(log)) {
                 world.violation =

@@ -35,7 +35,7 @@ final class ModelDecider {
             return world.busy() ? tasks : List.of(adoption(world));
         }
         Optional<Journal> open = world.etcd.open();
-        boolean epochLeft = world.etcd.highestEpoch() < world.budget.epochs();
+        boolean epochLeft = world.epochLeft();
         if (open.isEmpty()) {
             repairs(world, tasks);
             strays(world, tasks);
@@ -69,8 +69,7 @@ final class ModelDecider {
 
     private static boolean suspecting(World world) {
         for (RunningTask proc : world.procs) {
-            if (proc.state() == RunningTask.State.DECIDES
-                    && proc.execution().task().what() == Task.What.SUSPECT) {
+            if (world.decides(proc) && proc.execution().task().what() == Task.What.SUSPECT) {
                 return true;
             }
         }
@@ -98,13 +97,12 @@ final class ModelDecider {
 
     private static void both(List<Task> tasks, World world, Task.What what) {
         tasks.add(task(world, what, "", List.of(), false));
-        if (world.nodes.length > 3) {
+        if (world.cluster.spec.nodes().size() > 3) {
             tasks.add(task(world, what, "", List.of(), true));
         }
     }
 
-    private static Task task(
-            World world, Task.What what, String node, List<String> rule, boolean patient) {
+    static Task task(World world, Task.What what, String node, List<String> rule, boolean patient) {
         return new Task(world.cluster, world.etcd.token(), what, node, rule, patient);
     }
 
@@ -126,7 +124,7 @@ final class ModelDecider {
         }
     }
 
-    private static boolean serves(World world, int node) {
+    static boolean serves(World world, int node) {
         return world.nodes[node].up && !world.nodes[node].standby;
     }
 
@@ -150,7 +148,7 @@ final class ModelDecider {
         int running = 0;
         for (RunningTask proc : world.procs) {
             Task.What what = proc.execution().task().what();
-            if (proc.state() == RunningTask.State.DECIDES
+            if (world.decides(proc)
                     && (what == Task.What.REPAIR || what == Task.What.FENCE_STRAY)) {
                 running++;
             }
@@ -207,9 +205,9 @@ final class ModelDecider {
                 .anyMatch(record -> record.toReclone().contains(world.cluster.name(node)));
     }
 
-    private static boolean runs(World world, int node) {
+    static boolean runs(World world, int node) {
         for (RunningTask proc : world.procs) {
-            if (proc.state() == RunningTask.State.DECIDES
+            if (world.decides(proc)
                     && proc.execution().task().node().equals(world.cluster.name(node))) {
                 return true;
             }

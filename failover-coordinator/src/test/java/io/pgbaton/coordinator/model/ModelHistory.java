@@ -16,6 +16,9 @@ final class ModelHistory {
     private final Random random;
     private final List<Move> trace = new ArrayList<>();
 
+    /** What may be begun, as long as no move has come about; null: not asked yet. */
+    private @Nullable List<Task> mayBegin;
+
     private ModelHistory(World world, long seed) {
         this.world = world;
         this.random = new Random(seed);
@@ -27,11 +30,13 @@ final class ModelHistory {
      * @param violation what went wrong; null: nothing
      * @param serves whether it healed: its primary acknowledges
      * @param whole whether every node follows it
+     * @param needsAPerson see {@link Healing.End#needsAPerson}
      */
     record End(
             @Nullable String violation,
             boolean serves,
             boolean whole,
+            boolean needsAPerson,
             List<Move> trace,
             World world,
             List<Object> healing) {
@@ -63,23 +68,61 @@ final class ModelHistory {
             trace.add(move);
             Invariants.check(world);
             if (world.violation != null) {
-                return new End(world.violation, false, false, trace, world, List.of());
+                return new End(world.violation, false, false, false, trace, world, List.of());
             }
         }
         Healing.End end = Healing.of(world, Set.of());
         return new End(
-                end.world().violation, end.serves(), end.whole(), trace, end.world(), end.moves());
+                end.world().violation,
+                end.serves(),
+                end.whole(),
+                end.needsAPerson(),
+                trace,
+                end.world(),
+                end.moves());
     }
 
     /** A move that came about; null: none would, which is most unlikely. */
     private @Nullable Move any() {
+        mayBegin = null;
         for (int attempt = 0; attempt < 1000; attempt++) {
             Move move = proposed();
-            if (move != null && move.happen(world)) {
+            if (move != null && !isPutOff(move) && move.happen(world)) {
                 return move;
             }
         }
         return null;
+    }
+
+    /**
+     * A move to another site is long: what would use the budget up before it, or end it at once, is
+     * mostly left for later.
+     */
+    private boolean isPutOff(Move move) {
+        if (world.farEtcd == null) {
+            return false;
+        }
+        int oneIn =
+                switch (move) {
+                    case Move.Begin(Task task, int _) ->
+                            switch (task.what()) {
+                                case RECOVER ->
+                                        world.nodes[world.at(task.cluster()).primary()].up ? 20 : 1;
+                                case SWITCH_OVER, SUSPECT, ABANDON -> 20;
+                                case KEEP -> 12;
+                                case STOP_AWAITING -> 4;
+                                default -> 1;
+                            };
+                    case Move.OfNode(Move.Event event, int _) ->
+                            switch (event) {
+                                case KILLED, LOSES_STREAM, COMMITS -> 8;
+                                default -> 1;
+                            };
+                    case Move.At(Cluster _, Move there) -> there instanceof Move.Stop ? 1 : 8;
+                    case Move.Link(boolean cut) -> cut ? 8 : 1;
+                    default -> 1;
+                };
+        return random.nextInt(oneIn) > 0;
     }
 
     private @Nullable Move proposed() {
@@ -107,16 +150,25 @@ final class ModelHistory {
             case 2 -> Move.OfNode.of(Move.Event.LOSES_STREAM, node());
             case 3 ->
                     world.budget.leases() > 0
-                            ? new Move.LeaseLost(RunningTask.State.STOPPED)
+                            ? somewhere(new Move.LeaseLost(RunningTask.State.STOPPED))
                             : null;
             case 4 ->
                     world.budget.leases() > 0
-                            ? new Move.LeaseLost(RunningTask.State.GOES_ON)
+                            ? somewhere(new Move.LeaseLost(RunningTask.State.GOES_ON))
                             : null;
             case 5, 6, 7 -> Move.OfNode.of(Move.Event.STARTS, node());
             case 8, 9, 10 -> Move.OfNode.of(Move.Event.PREPARED, node());
+            case 11 -> world.farEtcd == null ? null : new Move.Link(true);
+            case 12, 13, 14 -> new Move.Link(false);
+            case 15, 16 -> somewhere(new Move.Stop());
             default -> null;
         };
+    }
+
+    private Move somewhere(Move move) {
+        return world.farEtcd == null
+                ? move
+                : new Move.At(random.nextBoolean() ? world.cluster : world.cluster.far, move);
     }
 
     private int node() {
@@ -142,7 +194,10 @@ final class ModelHistory {
     }
 
     private @Nullable Move begin() {
-        List<Task> tasks = ModelDecider.mayBegin(world);
+        if (mayBegin == null) {
+            mayBegin = SiteDecider.mayBegin(world);
+        }
+        List<Task> tasks = mayBegin;
         if (tasks.isEmpty()) {
             return null;
         }

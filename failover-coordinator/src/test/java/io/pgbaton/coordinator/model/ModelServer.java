@@ -1,6 +1,8 @@
 package io.pgbaton.coordinator.model;
 
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.domain.Baton;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -117,6 +119,8 @@ final class ModelServer {
                             + " where name in \\(([^)]*)\\).*");
     private static final Pattern PROMOTE = Pattern.compile("(?s).* = '(\\d+_\\d+)'.*pg_promote.*");
     private static final Pattern EPOCH = Pattern.compile("values \\((\\d+),");
+    private static final Pattern BATON =
+            Pattern.compile("from pgbaton.site where epoch = (\\d+) and site = '(\\w+)'");
     private static final Pattern QUOTED = Pattern.compile("'([^']+)'");
     private static final Pattern GRANT = Pattern.compile(" as grant\\d+");
     private static final Pattern SLOTS = Pattern.compile("array\\['pgbaton_(\\d+)_");
@@ -146,6 +150,9 @@ final class ModelServer {
             return look(s -> ModelSettings.files(s, names));
         }
         Statement known = ModelSettings.read(sql);
+        if (known == null) {
+            known = sites(sql);
+        }
         if (known == null) {
             known = sessions(sql);
         }
@@ -177,7 +184,29 @@ final class ModelServer {
         return new Statement(Sort.LOUD, Patience.NONE, effect);
     }
 
+    private static @Nullable Statement sites(String sql) {
+        Matcher epoch = EPOCH.matcher(sql);
+        if (sql.contains("insert into pgbaton.site ") && epoch.find()) {
+            int given = Integer.parseInt(epoch.group(1));
+            return loud(s -> write(s, Wal.Kind.BATON, given));
+        }
+        Matcher asked = BATON.matcher(sql);
+        if (asked.find()) {
+            Baton baton = new Baton(new Epoch(Long.parseLong(asked.group(1))), asked.group(2));
+            return look(
+                    s ->
+                            Reply.is(
+                                    s.state().standby
+                                            && SiteLooks.batons(s.world.cluster, s.state().log)
+                                                    .contains(baton)));
+        }
+        return null;
+    }
+
     private static @Nullable Statement sessions(String sql) {
+        if (sql.startsWith("select pg_try_advisory_lock")) {
+            return look(s -> Reply.is(isFree(s)));
+        }
         if (sql.startsWith("with others as materialized")) {
             return quiet(
                     s -> {
@@ -193,6 +222,20 @@ final class ModelServer {
             return look(s -> Reply.none("done"));
         }
         return null;
+    }
+
+    /** Whether no other task has a control session on the node, which would have its lock. */
+    private static boolean isFree(Sent s) {
+        for (RunningTask other : s.world.procs) {
+            for (String session : other.execution().sessions) {
+                if (other.id() != s.proc.id()
+                        && other.has(session)
+                        && Sessions.controls(session, s.name())) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     private static @Nullable Statement recovery(String sql) {

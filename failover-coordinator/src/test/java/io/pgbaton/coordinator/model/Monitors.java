@@ -22,6 +22,9 @@ final class Monitors {
     static Evidence see(World world) {
         Map<String, Map<String, Sighting>> all = new TreeMap<>();
         for (int i = 0; i < world.nodes.length; i++) {
+            if (!world.cluster.has(i)) {
+                continue;
+            }
             Map<String, Sighting> sightings = new TreeMap<>();
             for (String vantage : WorldSetup.VANTAGES) {
                 sightings.put(vantage, new Sighting(observed(world, i, vantage), Duration.ZERO));

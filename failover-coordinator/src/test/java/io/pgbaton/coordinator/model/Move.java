@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.model;
 
+import io.pgbaton.cluster.domain.Journal;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,7 @@ sealed interface Move {
         @Override
         public boolean happen(World world) {
             RunningTask proc = world.proc(proc());
+            world.turn(proc.site());
             Reply reply = Ports.answer(world, proc, call, late, variant);
             if (reply == null) {
                 return false;
@@ -183,10 +185,11 @@ sealed interface Move {
     record Begin(Task task, int variant) implements Move {
         @Override
         public boolean happen(World world) {
+            world.turn(task.cluster());
             Budget budget = world.budget;
-            if (task.what() == Task.What.SWITCH_OVER) {
+            if (task.what() == Task.What.SWITCH_OVER || task.what() == Task.What.GIVE) {
                 world.budget = budget.switchovers(budget.switchovers() - 1);
-            } else if (task.what() == Task.What.SUSPECT) {
+            } else if (task.what() == Task.What.SUSPECT || task.what() == Task.What.AWAIT) {
                 world.budget = budget.suspicions(budget.suspicions() - 1);
             } else if (task.what() == Task.What.CHANGE_RULE
                     && world.etcd.topology().pending() == null) {
@@ -200,6 +203,61 @@ sealed interface Move {
         @Override
         public String toString() {
             return "the decider begins: " + task;
+        }
+    }
+
+    /** What happens to the decider of one of two sites. */
+    record At(Cluster site, Move move) implements Move {
+        @Override
+        public boolean happen(World world) {
+            world.turn(site);
+            return move.happen(world);
+        }
+
+        @Override
+        public String toString() {
+            return "at " + site.site + " " + move;
+        }
+    }
+
+    /** The link between the sites is cut, or heals. */
+    record Link(boolean cut) implements Move {
+        @Override
+        public boolean happen(World world) {
+            if (cut == world.cut || (cut && world.budget.drops() == 0)) {
+                return false;
+            }
+            if (cut) {
+                world.budget = world.budget.drops(world.budget.drops() - 1);
+                world.cutLink();
+            } else {
+                world.cut = false;
+            }
+            return true;
+        }
+
+        @Override
+        public String toString() {
+            return cut ? "the link is CUT" : "the link heals";
+        }
+    }
+
+    /** The site that gives stops its old primary, which is no fault. */
+    record Stop() implements Move {
+        @Override
+        public boolean happen(World world) {
+            boolean stops =
+                    world.etcd.open().filter(Journal::gives).isPresent()
+                            && world.nodes[world.primary()].up;
+            if (stops) {
+                world.kill(world.primary());
+            }
+            return stops;
+        }
+
+        @Override
+        public String toString() {
+            return "the old primary is stopped";
         }
     }
 

@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.model;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** All that may happen next in a world. */
 final class Moves {
@@ -78,7 +79,7 @@ final class Moves {
         goesOn |= answers();
         waits(!goesOn);
         fromOutside();
-        for (Task task : ModelDecider.mayBegin(world)) {
+        for (Task task : SiteDecider.mayBegin(world)) {
             if (choice == Choice.IN_TURN && isReadByNobody(task)) {
                 continue;
             }
@@ -94,8 +95,7 @@ final class Moves {
      * none is changed any more in the last epoch.
      */
     private boolean isReadByNobody(Task task) {
-        return task.what() == Task.What.CHANGE_RULE
-                && world.etcd.highestEpoch() >= world.budget.epochs();
+        return task.what() == Task.What.CHANGE_RULE && !world.at(task.cluster()).epochLeft();
     }
 
     private boolean attempt(Move move) {
@@ -155,16 +155,29 @@ final class Moves {
                         event == Move.Event.PREPARED
                                 && (world.nodes[i].up
                                         || world.nodes[i].standby
+                                                && world.farEtcd == null
                                                 && !ModelDecider.onRecord(world, i));
                 if (!same) {
                     attempt(Move.OfNode.of(event, i));
                 }
             }
         }
+        if (world.farEtcd == null) {
+            leases(UnaryOperator.identity());
+            return;
+        }
+        for (Cluster site : world.cluster.sites()) {
+            leases(move -> new Move.At(site, move));
+            attempt(new Move.At(site, new Move.Stop()));
+        }
+        attempt(new Move.Link(!world.cut));
+    }
+
+    private void leases(UnaryOperator<Move> where) {
         if (world.budget.leases() > 0) {
-            attempt(new Move.LeaseLost(RunningTask.State.STOPPED));
+            attempt(where.apply(new Move.LeaseLost(RunningTask.State.STOPPED)));
             if (unaware && !world.procs.isEmpty()) {
-                attempt(new Move.LeaseLost(RunningTask.State.GOES_ON));
+                attempt(where.apply(new Move.LeaseLost(RunningTask.State.GOES_ON)));
             }
         }
     }

@@ -12,14 +12,15 @@ final class NodeEvents {
     static boolean happen(World world, Move.Event event, int node) {
         Node now = world.nodes[node];
         if (!now.up) {
-            return switch (event) {
-                case STARTS -> {
-                    world.change(node).start();
-                    yield true;
-                }
-                case PREPARED -> Preparing.prepare(world, node);
-                default -> false;
-            };
+            return world.cluster.declares(node)
+                    && switch (event) {
+                        case STARTS -> {
+                            world.change(node).start();
+                            yield true;
+                        }
+                        case PREPARED -> Preparing.prepare(world, node);
+                        default -> false;
+                    };
         }
         return switch (event) {
             case COMMITS -> commits(world, node, now);
@@ -130,6 +131,7 @@ final class NodeEvents {
                 || to < 0
                 || to == node
                 || !world.nodes[to].up
+                || !world.reaches(world.cluster.siteOf(node), to)
                 || world.cluster.setup.shut().contains(world.cluster.name(to))) {
             return null;
         }

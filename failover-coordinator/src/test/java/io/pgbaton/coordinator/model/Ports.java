@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.model;
 
 import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.EpochRecord;
+import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
@@ -41,7 +42,14 @@ final class Ports {
     }
 
     private static Reply connect(World world, RunningTask proc, Call.Connect call) {
-        boolean refused = !world.nodes[world.cluster.index(call.node())].up;
+        if (pretends(proc, call.node())) {
+            return new Reply.Connected();
+        }
+        int node = world.cluster.index(call.node());
+        if (!world.reaches(proc.site(), node)) {
+            return ModelServer.silent();
+        }
+        boolean refused = !world.nodes[node].up;
         if (call.thread().startsWith(TaskExecution.EARLY_FENCE)
                 && !world.cluster.setup.fenceReaches()) {
             refused = true;
@@ -57,11 +65,22 @@ final class Ports {
         return refused ? Reply.failed(NodeException.Kind.REFUSED) : new Reply.Connected();
     }
 
+    /** Whether a site that keeps the writes is told that this node has promised, unasked. */
+    private static boolean pretends(RunningTask proc, String node) {
+        WorldSetup setup = proc.site().setup;
+        return proc.execution().task().what() == Task.What.KEEP
+                && (!setup.has(Fix.KEPT_BY_PROMISE)
+                        || (!setup.has(Fix.EVERY_FAR_NODE) && !node.equals("y")));
+    }
+
     /** A postmaster reads its files before it takes a connection, where it was asked to [T13]. */
     private static @Nullable Reply ping(
             World world, RunningTask proc, Call.Ping call, boolean late) {
         int index = world.cluster.index(call.node());
         Node node = world.nodes[index];
+        if (!world.reaches(proc.site(), index)) {
+            return ModelServer.silent();
+        }
         if (!node.up) {
             return Reply.failed(NodeException.Kind.REFUSED);
         }
@@ -78,6 +97,9 @@ final class Ports {
             World world, RunningTask proc, Call.Query call, boolean late) {
         if (!proc.has(call.session())) {
             return Reply.failed(NodeException.Kind.BROKEN);
+        }
+        if (pretends(proc, call.node())) {
+            return call.changes() ? Reply.is(true) : Reply.none("setting");
         }
         ModelServer.Statement statement = call.statement();
         int node = world.cluster.index(call.node());
@@ -101,12 +123,26 @@ final class Ports {
     }
 
     private static Reply commit(World world, Call.Commit call) {
-        Optional<Etcd> next = world.etcd.commit(call.fence(), call.writes());
+        List<Call.Write> writes =
+                world.cluster.setup.has(Fix.GIVING_FIRST)
+                        ? call.writes()
+                        : call.writes().stream().map(Ports::withoutGiving).toList();
+        Optional<Etcd> next = world.etcd.commit(call.fence(), writes);
         if (next.isEmpty()) {
             return new Reply.Committed(0);
         }
         world.etcd = next.get();
         return new Reply.Committed(world.etcd.revision());
+    }
+
+    private static Call.Write withoutGiving(Call.Write write) {
+        String json = write.json();
+        if (json == null || !write.path().equals(Key.recovery(WorldSetup.CLUSTER).path())) {
+            return write;
+        }
+        Journal journal =
+                Etcd.only(step -> !step.equals(Journal.GIVING), Etcd.value(json, Journal.class));
+        return new Call.Write(write.path(), write.expected(), Etcd.json(journal), write.leased());
     }
 
     /** How many different answers the store may give to a task that begins. */

@@ -4,6 +4,7 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.operations.rejoin.Preparation;
+import io.pgbaton.operations.rejoin.SitePreparation;
 
 /**
  * {@code pgbaton node prepare}, before a node starts: as the production code decides, by what the
@@ -16,6 +17,7 @@ final class Preparing {
 
     /** Prepares and starts; false: it waits. */
     static boolean prepare(World world, int node) {
+        world.turn(world.cluster.siteOf(node));
         if (!world.cluster.setup.has(Fix.PREPARE_HEEDS_PROMISE)) {
             return literally(world, node, world.primary());
         }
@@ -31,7 +33,9 @@ final class Preparing {
                         Promise.parse(now.promised),
                         now.standby || undone,
                         true);
-        return switch (Preparation.of(self, known(world))) {
+        Preparation.Known known = known(world);
+        Preparation usual = Preparation.of(self, known);
+        return switch (world.farEtcd == null ? usual : amended(world, node, self, known, usual)) {
             case Preparation.AsItIs start -> {
                 world.change(node).standby |= undone;
                 world.change(node).start();
@@ -41,6 +45,20 @@ final class Preparing {
             case Preparation.Follow(String primary, Epoch epoch, boolean cloneOnly) ->
                     follow(world, node, world.cluster.index(primary), epoch, cloneOnly);
         };
+    }
+
+    private static Preparation amended(
+            World world,
+            int node,
+            Preparation.Node self,
+            Preparation.Known known,
+            Preparation usual) {
+        return new SitePreparation(world.cluster.spec, known, SiteLooks.record(world))
+                .of(
+                        usual,
+                        self,
+                        new SitePreparation.Data(world.nodes[node].log.timeline, true),
+                        asked -> SiteLooks.words(world, asked));
     }
 
     private static Preparation.Known known(World world) {
@@ -71,7 +89,7 @@ final class Preparing {
             World world, int node, int primary, Epoch epoch, boolean cloneOnly) {
         Node source = world.nodes[primary];
         boolean rebuilt = cloneOnly || !unrewound(world.nodes[node].log, source.log);
-        if (rebuilt && (!source.up || source.standby)) {
+        if (rebuilt && (!source.up || source.standby || !world.reaches(world.cluster, primary))) {
             return false;
         }
         Node standby = world.change(node);

@@ -53,7 +53,8 @@ final class Rules {
         Set<String> streaming = new TreeSet<>();
         for (int i = 0; i < world.nodes.length; i++) {
             String node = world.cluster.name(i);
-            if (world.nodes[i].from == world.primary()
+            if (world.cluster.has(i)
+                    && world.nodes[i].from == world.primary()
                     && (voters.contains(node) || ModelDecider.follows(world, i))) {
                 streaming.add(node);
             }

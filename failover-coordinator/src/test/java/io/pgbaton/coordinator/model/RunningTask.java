@@ -65,6 +65,11 @@ final class RunningTask {
         return execution;
     }
 
+    /** Whose decider began it. */
+    Cluster site() {
+        return execution.task().cluster();
+    }
+
     /** Whether its decider still decides. */
     State state() {
         return state;

@@ -16,6 +16,8 @@ import java.util.function.Predicate;
 final class Scenario {
 
     private static final int LONGEST = 2000;
+    private static final Budget PLENTY =
+            Budget.epochs(9).commits(9).kills(9).leases(9).drops(9).rules(9).switchovers(9);
 
     private final List<Predicate<String>> held = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
@@ -27,9 +29,14 @@ final class Scenario {
 
     /** A cluster in epoch 1, p its primary, and all that may happen to it. */
     static Scenario in(WorldSetup setup) {
-        Budget plenty =
-                Budget.epochs(9).commits(9).kills(9).leases(9).drops(9).rules(9).switchovers(9);
-        return new Scenario(World.of(new Cluster(setup, TaskExecution.Book.remembering()), plenty));
+        return new Scenario(World.of(new Cluster(setup, TaskExecution.Book.remembering()), PLENTY));
+    }
+
+    /** Goes on from where another history has ended. */
+    static Scenario from(World end) {
+        World world = end.copy();
+        world.budget = PLENTY;
+        return new Scenario(world);
     }
 
     /** From now on these do not happen: moves whose text contains all of the words. */
@@ -58,6 +65,33 @@ final class Scenario {
     /** Something happens to a node; nothing where it cannot. */
     Scenario event(Move.Event event, String node) {
         happen(new Move.OfNode(event, index(node)));
+        return this;
+    }
+
+    /** What is told next is of this site's decider. */
+    Scenario at(String site) {
+        world = world.at(world.cluster.site.equals(site) ? world.cluster : world.cluster.far);
+        return this;
+    }
+
+    /** The link between the sites is cut, or heals. */
+    Scenario cut(boolean cut) {
+        happen(new Move.Link(cut));
+        return this;
+    }
+
+    /** The decider begins the last such thing that it may; nothing where it may not. */
+    Scenario tries(Task.What what) {
+        return tries(what, "");
+    }
+
+    /** The same, of what is about this node; empty: about any. */
+    Scenario tries(Task.What what, String node) {
+        SiteDecider.mayBegin(world).stream()
+                .filter(task -> task.cluster() == world.cluster && task.what() == what)
+                .filter(task -> node.isEmpty() || task.node().equals(node))
+                .reduce((first, last) -> last)
+                .ifPresent(task -> happen(new Move.Begin(task, 0)));
         return this;
     }
 

@@ -95,7 +95,7 @@ record Size(String name, WorldSetup setup, Budget budget, int healEach, Predicat
     }
 
     /** Whether a move kills nobody but this node. */
-    private static boolean spares(Move move, int killed) {
+    static boolean spares(Move move, int killed) {
         return !(move instanceof Move.OfNode(Move.Event event, int at))
                 || at == killed
                 || (event != Move.Event.KILLED && event != Move.Event.DIES_PROMOTING);

@@ -46,14 +46,26 @@ import org.jspecify.annotations.Nullable;
  * @param token of the decider
  * @param what which
  * @param node which node it is about; empty where that does not matter
- * @param rule the rule to change to, as its names; empty where that does not matter
+ * @param rule the rule to change to, as its names, or what {@link SiteTasks} needs; empty where
+ *     that does not matter
  * @param patient whether stragglers are waited for
+ * @param theirs the other site's topology, which is to be followed; null where that does not matter
  */
 record Task(
-        Cluster cluster, long token, What what, String node, List<String> rule, boolean patient) {
+        Cluster cluster,
+        long token,
+        What what,
+        String node,
+        List<String> rule,
+        boolean patient,
+        @Nullable Topology theirs) {
 
     private static final Duration FOR_EVER = Duration.ofDays(1);
     private static final Duration ONE_LOOK = Duration.ofNanos(1);
+
+    Task(Cluster cluster, long token, What what, String node, List<String> rule, boolean patient) {
+        this(cluster, token, what, node, rule, patient, null);
+    }
 
     /** What a decider does, as {@code StreamingEngine} and {@code StreamingMaintenance} do it. */
     enum What {
@@ -68,9 +80,19 @@ record Task(
         /** A node is on the line again: it need not be recloned any more. */
         ARRIVED,
         /** The suspicion, bound to the decider's lease. */
-        SUSPECT;
+        SUSPECT,
+        /** This and the rest: as {@code SiteEngine} does it. */
+        GIVE,
+        KEEP,
+        AWAIT,
+        STOP_AWAITING,
+        TAKE,
+        REPLACED,
+        FOLLOW,
+        /** Of a site that does not serve, in the name of the node's own promise. */
+        FENCE_OWN;
 
-        private static final Set<What> BESIDE = EnumSet.of(REPAIR, FENCE_STRAY, SUSPECT);
+        private static final Set<What> BESIDE = EnumSet.of(REPAIR, FENCE_STRAY, SUSPECT, FENCE_OWN);
 
         /** Whether it is done on the decider's own thread, one at a time. */
         boolean main() {
@@ -92,6 +114,7 @@ record Task(
                             WorldSetup.CLUSTER,
                             new Fence(Key.decider(WorldSetup.CLUSTER), token),
                             step -> {});
+            book.under(cluster.spec);
             book.load();
             Object ended = decide(run, book);
             if (ended instanceof Outcome outcome) {
@@ -132,6 +155,8 @@ record Task(
                 book.notices().suspicion(suspicion(topology), token);
                 yield "suspected";
             }
+            case GIVE, KEEP, AWAIT, STOP_AWAITING, TAKE, REPLACED, FOLLOW, FENCE_OWN ->
+                    SiteTasks.run(this, context, book, pauses(run));
         };
     }
 
@@ -165,7 +190,7 @@ record Task(
     /** What has left the line is put on record by the decider's own thread. */
     private String repair(NodeAccess access, Topology topology, JournalBook book) {
         NotRepointed objection = new FollowerRepair(access, topology).repair(node);
-        if (objection != null && objection.offLine()) {
+        if (objection != null && objection.offLine() && !cluster.spec.isFar(node)) {
             book.toReclone(topology.epoch(), List.of(node));
         }
         return String.valueOf(objection);
@@ -224,6 +249,15 @@ record Task(
 
     @Override
     public String toString() {
+        if (cluster.setup.sites()) {
+            return "%s at %s %s %s"
+                    .formatted(
+                            what.name().toLowerCase(Locale.ROOT),
+                            cluster.site,
+                            node,
+                            rule.isEmpty() ? "" : rule)
+                    .strip();
+        }
         return what.name().toLowerCase(Locale.ROOT)
                 + (node.isEmpty() ? "" : " " + node)
                 + (rule.isEmpty() ? "" : " ANY " + rule.getFirst() + rule.subList(1, rule.size()));

@@ -172,6 +172,9 @@ final class TaskExecution {
                     StateHash.of(
                             StateHash.SEED, task.what() + task.node() + task.rule() + task.token());
             h = StateHash.of(h, task.patient() ? 1 : 0);
+            if (task.cluster().setup.sites()) {
+                h = StateHash.of(h, task.cluster().site + task.theirs());
+            }
             for (Map.Entry<String, Long> thread : heard().entrySet()) {
                 h = StateHash.of(StateHash.of(h, thread.getKey()), thread.getValue());
             }

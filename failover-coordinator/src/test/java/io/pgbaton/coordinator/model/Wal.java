@@ -26,7 +26,9 @@ final class Wal {
         /** A promotion: from here on the log is on a timeline of its own. */
         PROMOTION,
         /** A commit of pgbaton itself that no client waits for. */
-        OWN
+        OWN,
+        /** The row of an epoch in pgbaton.site, for the site that its writer is not at. */
+        BATON
     }
 
     final @Nullable Wal before;
@@ -168,6 +170,7 @@ final class Wal {
                         case MARKER -> "MARKER";
                         case PROMOTION -> "PROMOTED";
                         case OWN -> "o";
+                        case BATON -> "BATON";
                     };
             text.append(text.isEmpty() ? "" : " ").append(sign).append(w.epoch);
             text.append('t').append(w.timeline);

@@ -4,20 +4,32 @@ import io.pgbaton.cluster.domain.StandbyNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * All there is at one moment: the nodes, the store, the deciders' tasks that are under way, and
  * what clients were told.
+ *
+ * <p>Of two sites one is in view: {@link #cluster} and {@link #etcd} are its own, and so is "the
+ * decider". Each move {@linkplain #turn turns} to the site that it is about.
  */
 final class World {
 
     static final Names NO_STANDBY = Names.parse(StandbyNames.NONE.value());
 
-    final Cluster cluster;
+    Cluster cluster;
     final Node[] nodes;
     Etcd etcd;
+
+    /** The store of the site that is not in view; null: there is one site. */
+    @Nullable Etcd farEtcd;
+
+    /** Whether nothing passes between the sites. */
+    boolean cut;
+
     List<RunningTask> procs;
     Budget budget;
 
@@ -60,6 +72,11 @@ final class World {
         for (int i = 1; i < nodes.length; i++) {
             Node standby = new Node(log, NO_STANDBY);
             standby.standby = true;
+            nodes[i] = standby;
+            if (!cluster.declares(i)) {
+                standby.up = false;
+                continue;
+            }
             standby.promised = nodes[0].promised;
             standby.fileUpstream =
                     new Node.Upstream(cluster.conninfo(i, 0), "pgbaton_1_" + cluster.name(i));
@@ -67,9 +84,10 @@ final class World {
             standby.followed = standby.fileUpstream;
             standby.from = 0;
             standby.senderNames = rule;
-            nodes[i] = standby;
         }
-        return new World(cluster, nodes, etcd, budget, new TreeMap<>(Map.of(1, log)));
+        World world = new World(cluster, nodes, etcd, budget, new TreeMap<>(Map.of(1, log)));
+        world.farEtcd = cluster.setup.sites() ? Etcd.following(etcd.topology()) : null;
+        return world;
     }
 
     /** One that was set up by hand: no promises, no slots, no marker, nothing in the store. */
@@ -95,7 +113,56 @@ final class World {
     World copy() {
         World copy = new World(cluster, nodes.clone(), etcd, budget, acknowledged);
         copy.procs = procs;
+        copy.farEtcd = farEtcd;
+        copy.cut = cut;
         return copy;
+    }
+
+    /** Brings a site into view, which changes nothing that there is. */
+    void turn(Cluster site) {
+        if (site != cluster) {
+            Etcd theirs = Objects.requireNonNull(farEtcd);
+            farEtcd = etcd;
+            etcd = theirs;
+            cluster = site;
+        }
+    }
+
+    /** A copy with this site in view. */
+    World at(Cluster site) {
+        World copy = copy();
+        copy.turn(site);
+        return copy;
+    }
+
+    /** Whether the link lets a site reach a node. */
+    boolean reaches(Cluster site, int node) {
+        return !cut || site.has(node);
+    }
+
+    /** The link breaks, with every stream and session that goes through it. */
+    void cutLink() {
+        cut = true;
+        for (int i = 0; i < nodes.length; i++) {
+            if (nodes[i].from >= 0 && !reaches(cluster.siteOf(i), nodes[i].from)) {
+                change(i).disconnect();
+            }
+        }
+        endSessions((proc, node) -> !reaches(proc.site(), cluster.index(node)));
+    }
+
+    /** Whether the decider may begin one more epoch. */
+    boolean epochLeft() {
+        if (farEtcd == null) {
+            return etcd.highestEpoch() < budget.epochs();
+        }
+        long begun = etcd.epochs().stream().filter(record -> record.epoch().number() > 1).count();
+        return begun + 1 < budget.epochs();
+    }
+
+    /** Whether a task is of the decider that has the lease now. */
+    boolean decides(RunningTask proc) {
+        return proc.state() == RunningTask.State.DECIDES && proc.site() == cluster;
     }
 
     /** A node that may be changed in this world, and in no other. */
@@ -114,11 +181,15 @@ final class World {
                 change(i).disconnect();
             }
         }
+        endSessions((proc, at) -> at.equals(cluster.name(node)));
+    }
+
+    private void endSessions(BiPredicate<RunningTask, String> toNode) {
         List<RunningTask> left = new ArrayList<>();
         for (RunningTask proc : procs) {
             RunningTask now = proc;
             for (String session : proc.execution().sessions) {
-                if (now.has(session) && Sessions.nodeOf(session).equals(cluster.name(node))) {
+                if (now.has(session) && toNode.test(proc, Sessions.nodeOf(session))) {
                     now = now.losing(session);
                 }
             }
@@ -209,17 +280,14 @@ final class World {
         if (etcd.suspicion().isPresent()) {
             violation = "a suspicion outlives its decider's lease";
         }
-        procs =
-                procs.stream()
-                        .map(p -> p.state() == RunningTask.State.DECIDES ? p.in(fate) : p)
-                        .toList();
+        procs = procs.stream().map(p -> decides(p) ? p.in(fate) : p).toList();
         tidy();
     }
 
     /** Whether the decider is in the middle of something that it does one at a time. */
     boolean busy() {
         for (RunningTask proc : procs) {
-            if (proc.busy()) {
+            if (proc.busy() && proc.site() == cluster) {
                 return true;
             }
         }
@@ -229,8 +297,7 @@ final class World {
     /** Whether the decider does something that writes to the store. */
     private boolean writes() {
         for (RunningTask proc : procs) {
-            if (proc.state() == RunningTask.State.DECIDES
-                    && proc.execution().task().what().writes()) {
+            if (decides(proc) && proc.execution().task().what().writes()) {
                 return true;
             }
         }
@@ -242,7 +309,7 @@ final class World {
     }
 
     long hash() {
-        long h = StateHash.of(etcd.hash(), budget.hash());
+        long h = StateHash.of(stores(), budget.hash());
         for (Node node : nodes) {
             h = StateHash.of(h, node.hash());
         }
@@ -257,11 +324,23 @@ final class World {
         return StateHash.of(h, running);
     }
 
+    /** The same whichever site is in view. */
+    private long stores() {
+        if (farEtcd == null) {
+            return etcd.hash();
+        }
+        long here = StateHash.of(etcd.hash(), cluster.site);
+        return StateHash.of(here + StateHash.of(farEtcd.hash(), cluster.far.site), cut ? 1 : 0);
+    }
+
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < nodes.length; i++) {
             Node n = nodes[i];
+            if (!cluster.declares(i)) {
+                continue;
+            }
             text.append(
                     "   %s: %s %s%s log[%s] follows %s (file %s) from %s promise %s names %s (file %s) slots %d%s%n"
                             .formatted(
@@ -280,7 +359,20 @@ final class World {
                                     n.paused ? " paused" : ""));
         }
         text.append("   acknowledged ").append(acknowledged).append('\n');
-        text.append("   etcd: ").append(etcd.topology().rule());
+        cluster.sites().forEach(site -> at(site).tellStore(text));
+        text.append(cut ? "   the link is cut\n" : "");
+        for (RunningTask p : procs) {
+            text.append(
+                    "   #%d %s %s: %s%n"
+                            .formatted(p.id(), p.execution().task(), p.state(), p.calls()));
+        }
+        return text.toString();
+    }
+
+    private void tellStore(StringBuilder text) {
+        text.append(("   etcd " + cluster.site).stripTrailing())
+                .append(": ")
+                .append(etcd.topology().rule());
         text.append(" pending ").append(etcd.topology().pending());
         etcd.open()
                 .ifPresent(
@@ -288,14 +380,10 @@ final class World {
                                 text.append(" | journal ")
                                         .append(j.epoch())
                                         .append(' ')
-                                        .append(j.phase()));
+                                        .append(j.phase())
+                                        .append(j.gives() ? " gives" : "")
+                                        .append(j.awaits() ? " awaits" : ""));
         text.append(" | token ").append(etcd.token()).append('\n');
-        for (RunningTask p : procs) {
-            text.append(
-                    "   #%d %s %s: %s%n"
-                            .formatted(p.id(), p.execution().task(), p.state(), p.calls()));
-        }
-        return text.toString();
     }
 
     private String upstream(Node.Upstream to) {

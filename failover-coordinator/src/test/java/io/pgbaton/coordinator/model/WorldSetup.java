@@ -5,6 +5,7 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
+import io.pgbaton.cluster.spec.SiteText;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -25,6 +26,7 @@ import java.util.TreeSet;
  * @param legacy whether it is not adopted yet: p and its standbys were set up by hand
  * @param shut nodes whose pg_hba.conf lets no standby in
  * @param off the fixes that are switched off
+ * @param sites whether there are two: a with p and the voters, and b with x and y
  */
 record WorldSetup(
         List<String> nodes,
@@ -34,7 +36,8 @@ record WorldSetup(
         Set<Lag> lags,
         boolean legacy,
         Set<String> shut,
-        Set<Fix> off) {
+        Set<Fix> off,
+        boolean sites) {
 
     /** Children of a postmaster. */
     enum Lag {
@@ -45,39 +48,49 @@ record WorldSetup(
     static final String CLUSTER = "model";
     static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
     static final List<String> ALL = List.of("p", "v", "w", "x", "y");
+    static final List<String> AT_SECOND = List.of("x", "y");
     static final List<String> VANTAGES = List.of("a", "b", "c");
 
     /** So many nodes, ANY n of all standbys, nothing switched off. */
     static WorldSetup of(int nodes, int n) {
         List<String> names = ALL.subList(0, nodes);
         Set<String> voters = Set.copyOf(names.subList(1, nodes));
-        return new WorldSetup(names, voters, n, false, Set.of(), false, Set.of(), Set.of());
+        return new WorldSetup(names, voters, n, false, Set.of(), false, Set.of(), Set.of(), false);
+    }
+
+    /** Site a serves with so many nodes and ANY 1, and b follows. Of two, w is never there. */
+    static WorldSetup twoSites(int atFirst) {
+        Set<String> voters = Set.copyOf(ALL.subList(1, atFirst));
+        return new WorldSetup(ALL, voters, 1, false, Set.of(), false, Set.of(), Set.of(), true);
     }
 
     WorldSetup without(Fix... fixes) {
         Set<Fix> all = EnumSet.noneOf(Fix.class);
         all.addAll(List.of(fixes));
-        return new WorldSetup(nodes, voters, n, fenceReaches, lags, legacy, shut, all);
+        return new WorldSetup(nodes, voters, n, fenceReaches, lags, legacy, shut, all, sites);
     }
 
     WorldSetup voters(String... names) {
-        return new WorldSetup(nodes, Set.of(names), n, fenceReaches, lags, legacy, shut, off);
+        return new WorldSetup(
+                nodes, Set.of(names), n, fenceReaches, lags, legacy, shut, off, sites);
     }
 
     WorldSetup withEarlyFence() {
-        return new WorldSetup(nodes, voters, n, true, lags, legacy, shut, off);
+        return new WorldSetup(nodes, voters, n, true, lags, legacy, shut, off, sites);
     }
 
     WorldSetup lagging(Lag... which) {
-        return new WorldSetup(nodes, voters, n, fenceReaches, Set.of(which), legacy, shut, off);
+        return new WorldSetup(
+                nodes, voters, n, fenceReaches, Set.of(which), legacy, shut, off, sites);
     }
 
     WorldSetup notAdopted() {
-        return new WorldSetup(nodes, voters, n, fenceReaches, lags, true, shut, off);
+        return new WorldSetup(nodes, voters, n, fenceReaches, lags, true, shut, off, sites);
     }
 
     WorldSetup shut(String... which) {
-        return new WorldSetup(nodes, voters, n, fenceReaches, lags, legacy, Set.of(which), off);
+        return new WorldSetup(
+                nodes, voters, n, fenceReaches, lags, legacy, Set.of(which), off, sites);
     }
 
     boolean has(Fix fix) {
@@ -95,6 +108,16 @@ record WorldSetup(
      * @param unwanted the node that may not be a voter; empty: none
      */
     ClusterSpec spec(int asked, String unwanted) {
+        return ClusterSpecReader.read(yaml(asked, unwanted), "the model");
+    }
+
+    /** The cluster file as one of two sites has it. */
+    ClusterSpec specAt(String site) {
+        String both = yaml(n, "") + "  sites: { first: a, second: b }\n";
+        return ClusterSpecReader.read(SiteText.at(both, site), "the model");
+    }
+
+    private String yaml(int asked, String unwanted) {
         StringBuilder yaml =
                 new StringBuilder(
                         """
@@ -106,9 +129,13 @@ record WorldSetup(
                           nodes:
                         """);
         for (String node : nodes) {
-            yaml.append(
-                    "    - { name: %s, host: %s.invalid, promotable: %s }%n"
-                            .formatted(node, node, !node.equals(unwanted)));
+            boolean second = AT_SECOND.contains(node);
+            if (!sites || second || node.equals("p") || voters.contains(node)) {
+                String site = sites ? ", site: " + (second ? "b" : "a") : "";
+                yaml.append(
+                        "    - { name: %s, host: %s.invalid, promotable: %s%s }%n"
+                                .formatted(node, node, !node.equals(unwanted), site));
+            }
         }
         yaml.append(
                 """
@@ -120,7 +147,7 @@ record WorldSetup(
                   failover: { vantages: [a, b, c], blockAfter: 0s }
                 """
                         .formatted(asked));
-        return ClusterSpecReader.read(yaml.toString(), "the model");
+        return yaml.toString();
     }
 
     Topology adopted() {

@@ -1,0 +1,125 @@
+package io.pgbaton.coordinator.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Every order of events in a planned move from p and v to x and y, with the options of {@link
+ * ExplorationTest}; it explores on one thread, for half of the time, one size after the other.
+ */
+class SiteExplorationTest {
+    private static final int SECONDS = Integer.getInteger("model.explore", 20);
+    private static final String ONLY = System.getProperty("model.size", "");
+    private static final int P = 0;
+    private static final int V = 1;
+    private static final int X = 3;
+    private static final int Y = 4;
+    private static final Budget MOVE = Budget.epochs(2).beside(1).switchovers(1);
+
+    /** What has nothing to do with a move. */
+    private static final Set<Task.What> ONE_SITE =
+            Set.of(Task.What.RECOVER, Task.What.SWITCH_OVER, Task.What.SUSPECT);
+
+    /** What brings the other site's nodes to the new primary. */
+    private static final Set<Task.What> AFTERWARDS =
+            Set.of(Task.What.REPAIR, Task.What.REPLACED, Task.What.FOLLOW);
+
+    private static final Set<Task.What> ONWARDS = Set.of(Task.What.RESUME, Task.What.REPAIR);
+
+    /** How far v is has no say in who gets the baton. */
+    private static final Predicate<Move> V_LAGS =
+            move -> !move.equals(Move.OfNode.of(Move.Event.FLUSHES, V));
+
+    @BeforeAll
+    static void quiet() {
+        QuietLogs.now();
+    }
+
+    private static List<Size> sizes() {
+        Predicate<Move> staysDown =
+                move -> !is(move, Move.Event.STARTS) && !is(move, Move.Event.PREPARED);
+        Predicate<Move> runsOn = move -> !(move instanceof Move.At(Cluster _, Move.Stop _));
+        return List.of(
+                race("no fault", MOVE, staysDown),
+                race("a kill of p", MOVE.kills(1), staysDown.and(move -> Size.spares(move, P))),
+                race("a kill of x", MOVE.kills(1), staysDown.and(move -> Size.spares(move, X))),
+                race("a lease at a", MOVE.leases(1), staysDown.and(move -> !deposes(move, "b"))),
+                race("a lease at b", MOVE.leases(1), staysDown.and(move -> !deposes(move, "a"))),
+                race(
+                        "a cut",
+                        MOVE.drops(1),
+                        staysDown.and(move -> !is(move, Move.Event.LOSES_STREAM))),
+                race("a pause", MOVE.suspicions(1), staysDown),
+                race("a kill of y", MOVE.kills(1), staysDown.and(move -> Size.spares(move, Y))),
+                race("p returns", MOVE.kills(1), move -> Size.spares(move, P)),
+                size("a commit", MOVE.commits(1), runsOn.and(move -> !begins(move, ONWARDS))),
+                size(
+                        "to the seal",
+                        MOVE,
+                        staysDown.and(V_LAGS).and(move -> !begins(move, AFTERWARDS))),
+                size(
+                        "to the seal, a kill of p",
+                        MOVE.kills(1),
+                        staysDown
+                                .and(V_LAGS)
+                                .and(move -> Size.spares(move, P) && !begins(move, AFTERWARDS))),
+                race("two leases", MOVE.leases(2), staysDown),
+                race(
+                        "a kill, a lease and a cut",
+                        MOVE.kills(1).leases(1).drops(1),
+                        staysDown.and(move -> !is(move, Move.Event.LOSES_STREAM))));
+    }
+
+    /** Until a site goes on with a recovery; the rest is played where a world has to heal. */
+    private static Size race(String name, Budget budget, Predicate<Move> considered) {
+        return size(name, budget, considered.and(V_LAGS).and(move -> !begins(move, ONWARDS)));
+    }
+
+    private static Size size(String name, Budget budget, Predicate<Move> considered) {
+        return new Size(
+                "two sites, " + name,
+                WorldSetup.twoSites(2),
+                budget,
+                200,
+                considered.and(move -> !begins(move, ONE_SITE)));
+    }
+
+    private static boolean begins(Move move, Set<Task.What> any) {
+        return move instanceof Move.Begin(Task task, int _) && any.contains(task.what());
+    }
+
+    private static boolean is(Move move, Move.Event which) {
+        return move instanceof Move.OfNode(Move.Event event, int _) && event == which;
+    }
+
+    private static boolean deposes(Move move, String at) {
+        return move instanceof Move.At(Cluster site, Move.LeaseLost _) && site.site.equals(at);
+    }
+
+    @Test
+    void I15_shouldLoseNothing() {
+        // Given
+        List<Size> sizes = sizes().stream().filter(size -> size.name().startsWith(ONLY)).toList();
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS) / 2;
+
+        for (Size size : sizes) {
+            if (System.nanoTime() - deadline > 0) {
+                System.out.println(size + ": no time is left");
+                continue;
+            }
+
+            // When
+            Explorer.Found found = size.explored(deadline);
+
+            // Then
+            System.out.println(size + ": " + found.told());
+            assertThat(found.violation()).as(found.told()).isNull();
+        }
+    }
+}

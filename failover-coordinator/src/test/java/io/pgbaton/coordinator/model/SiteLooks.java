@@ -1,0 +1,182 @@
+package io.pgbaton.coordinator.model;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Fork;
+import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.Marker;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteRecord;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.Baton;
+import io.pgbaton.coordinator.domain.NodeLook;
+import io.pgbaton.coordinator.domain.SiteRole;
+import io.pgbaton.coordinator.domain.SiteSight;
+import io.pgbaton.operations.rejoin.SitePreparation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What the site in view learns of both. Notes are no rows here: what they would tell is read from
+ * the world. No site is ever down as a whole.
+ */
+final class SiteLooks {
+    private static final String STARTED = "0";
+
+    private SiteLooks() {}
+
+    /** Its standing by a look at each node that it can reach now. */
+    static SiteRole fresh(World world) {
+        Map<String, NodeLook> looks = new HashMap<>();
+        Map<String, Promise> promised = new HashMap<>();
+        for (int i = 0; i < world.nodes.length; i++) {
+            if (answers(world, i)) {
+                NodeLook look = look(world, world.nodes[i]);
+                looks.put(world.cluster.name(i), look);
+                promised.put(world.cluster.name(i), look.promise());
+            }
+        }
+        return standing(world, looks, promised);
+    }
+
+    /** Its standing by looks from before anybody promised anything. */
+    static SiteRole stale(World world) {
+        return standing(world, Map.of(), Map.of());
+    }
+
+    private static SiteRole standing(
+            World world, Map<String, NodeLook> looks, Map<String, Promise> promised) {
+        Topology topology = world.etcd.topology();
+        SiteRecord record = world.etcd.site();
+
+        return new SiteRole(
+                new SiteSight(world.cluster.spec, looks, Set.of(), Set.of(), promised),
+                topology,
+                world.etcd.open().orElse(null),
+                Collections.max(List.of(topology.epoch(), new Epoch(world.etcd.highestEpoch()))),
+                record);
+    }
+
+    private static boolean answers(World world, int node) {
+        return world.nodes[node].up && world.reaches(world.cluster, node);
+    }
+
+    private static NodeLook look(World world, Node node) {
+        List<Baton> batons = batons(world.cluster, node.log);
+        return new NodeLook(
+                "7",
+                STARTED,
+                "none",
+                Promise.parse(node.promised),
+                node.standby,
+                node.readOnly,
+                node.pauseAsked,
+                node.from < 0 ? null : node.followed.slot(),
+                new Lsn(node.log.end()),
+                null,
+                Marker.NONE,
+                batons.isEmpty() ? null : batons.getFirst(),
+                List.of());
+    }
+
+    /** The rows of pgbaton.site, the newest first. */
+    static List<Baton> batons(Cluster cluster, Wal log) {
+        List<Baton> batons = new ArrayList<>();
+        for (Wal w = log; w != null; w = w.before) {
+            if (w.kind == Wal.Kind.BATON) {
+                Cluster giver = cluster.siteOf(cluster.index(w.writer));
+                batons.add(new Baton(new Epoch(w.epoch), giver.far.site));
+            }
+        }
+        return batons;
+    }
+
+    /** What the other site has sealed, while its primary can be asked. */
+    static Optional<Topology> theirs(World world) {
+        return Optional.ofNullable(world.farEtcd)
+                .map(Etcd::topology)
+                .filter(theirs -> world.cluster.spec.isFar(theirs.primary()))
+                .filter(theirs -> answers(world, world.cluster.index(theirs.primary())));
+    }
+
+    /** Whether a standby here has left the line of the far primary that its site follows. */
+    static boolean astray(World world, int node) {
+        return theirs(world)
+                        .filter(theirs -> theirs.epoch().equals(world.etcd.topology().epoch()))
+                        .isPresent()
+                && world.cluster.has(node)
+                && world.nodes[node].standby
+                && (!world.nodes[node].log.within(world.nodes[world.primary()].log)
+                        || unmarked(world.nodes[node].log));
+    }
+
+    /** Whether a log ends between a timeline switch and its marker. */
+    private static boolean unmarked(Wal log) {
+        Wal w = log;
+        while (w.kind != Wal.Kind.MARKER && w.kind != Wal.Kind.PROMOTION && w.before != null) {
+            w = w.before;
+        }
+        return w.kind == Wal.Kind.PROMOTION;
+    }
+
+    /** What {@code node prepare} finds on record. */
+    static SiteRecord record(World world) {
+        Map<String, String> witnesses = new HashMap<>();
+        Map<String, Rejoin.How> astray = new HashMap<>();
+        for (ClusterSpec.Node node : world.cluster.spec.nodes()) {
+            witnesses.put(node.name(), STARTED);
+            if (astray(world, world.cluster.index(node.name()))) {
+                astray.put(node.name(), Rejoin.How.REWOUND);
+            }
+        }
+        SiteRecord record = world.etcd.site().witnessedBy(witnesses).withAstray(astray);
+        return left(world)
+                .map(
+                        fork ->
+                                record.leaving(
+                                        new SiteRecord.Left(
+                                                Epoch.FIRST,
+                                                fork,
+                                                false,
+                                                new TreeSet<>(witnesses.keySet()))))
+                .orElse(record);
+    }
+
+    /** The far primary's first switch of timeline after this site's newest marker. */
+    private static Optional<Fork> left(World world) {
+        if (world.cluster.has(world.primary())) {
+            return Optional.empty();
+        }
+        Fork fork = null;
+        for (Wal w = world.nodes[world.primary()].log; w != null; w = w.before) {
+            if (w.kind == Wal.Kind.PROMOTION) {
+                fork = new Fork(w.timeline - 1, new Lsn(w.start()), new Lsn(w.start()));
+            } else if (w.kind == Wal.Kind.MARKER
+                    && world.cluster.has(world.cluster.index(w.writer))) {
+                return Optional.ofNullable(fork);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** What these nodes tell {@code node prepare}. */
+    static Map<String, SitePreparation.Word> words(World world, List<ClusterSpec.Node> asked) {
+        Map<String, SitePreparation.Word> words = new HashMap<>();
+        for (ClusterSpec.Node node : asked) {
+            int at = world.cluster.index(node.name());
+            if (answers(world, at)) {
+                words.put(
+                        node.name(),
+                        new SitePreparation.Word(STARTED, Promise.parse(world.nodes[at].promised)));
+            }
+        }
+        return words;
+    }
+}

@@ -1,0 +1,61 @@
+package io.pgbaton.coordinator.model;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.SiteRecord;
+import io.pgbaton.cluster.spec.Sites;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.domain.Baton;
+import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.SiteBook;
+import io.pgbaton.coordinator.recovery.GivenUp;
+import io.pgbaton.coordinator.recovery.Handover;
+import io.pgbaton.coordinator.recovery.PoolPauses;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.SiteTaking;
+import io.pgbaton.coordinator.recovery.SqlFence;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * What a decider does because there are two sites, by the production code. What it has seen before
+ * stands in {@link Task#rule}: an epoch or a promise, and after a baton's epoch the standbys that
+ * answer.
+ */
+final class SiteTasks {
+    private SiteTasks() {}
+
+    /** Runs it to its end; how it ended. */
+    static Object run(Task task, RecoveryContext context, JournalBook book, PoolPauses pauses)
+            throws NodeException, GivenUp {
+        Sites sites = Objects.requireNonNull(context.spec().sites());
+        Handover handover = new Handover(context, book, pauses);
+        SiteTaking taking = new SiteTaking(context, book, sites);
+        SiteBook site = book.site();
+        List<String> seen = task.rule();
+        switch (task.what()) {
+            case GIVE -> handover.begin(book.topology().orElseThrow(), sites.other(), "the model");
+            case KEEP -> handover.keep(book.open().orElseThrow());
+            case AWAIT -> taking.await(epoch(seen), "asked");
+            case STOP_AWAITING -> site.stopAwaiting();
+            case TAKE ->
+                    taking.claim(new Baton(epoch(seen), sites.here()), task.node())
+                            .ifPresent(
+                                    claimed -> taking.take(claimed, seen.subList(1, seen.size())));
+            case REPLACED -> site.record(record -> record.replaced(epoch(seen)));
+            case FOLLOW ->
+                    site.follow(
+                            Objects.requireNonNull(task.theirs()),
+                            site.record().orElse(SiteRecord.NONE));
+            case FENCE_OWN ->
+                    new SqlFence(context.access(Promise.parse(seen.getFirst())))
+                            .fence(task.node(), () -> true);
+            default -> throw new IllegalArgumentException("one site does that: " + task);
+        }
+        return "done";
+    }
+
+    private static Epoch epoch(List<String> seen) {
+        return new Epoch(Long.parseLong(seen.getFirst()));
+    }
+}
