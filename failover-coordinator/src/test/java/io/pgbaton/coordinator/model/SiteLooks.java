@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * What the site in view learns of both. Notes are no rows here: what they would tell is read from
@@ -141,11 +140,8 @@ final class SiteLooks {
                 .map(
                         fork ->
                                 record.leaving(
-                                        new SiteRecord.Left(
-                                                Epoch.FIRST,
-                                                fork,
-                                                false,
-                                                new TreeSet<>(witnesses.keySet()))))
+                                        witnesses.keySet(),
+                                        new SiteRecord.Left(Epoch.FIRST, fork, false)))
                 .orElse(record);
     }
 
