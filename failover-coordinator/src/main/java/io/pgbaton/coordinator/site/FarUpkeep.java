@@ -46,8 +46,8 @@ final class FarUpkeep {
 
     private final Map<String, String> logged = new ConcurrentHashMap<>();
 
-    /** A node that cannot follow the primary of an epoch with the data it has. */
-    private record Astray(Epoch epoch, Rejoin.How cure) {}
+    /** A node that cannot follow the primary of an epoch with the data it has, which end there. */
+    private record Astray(Epoch epoch, Rejoin.How cure, Lsn at) {}
 
     FarUpkeep(SiteContext site) {
         this.site = site;
@@ -62,13 +62,14 @@ final class FarUpkeep {
                                         || sight.of(node.getKey())
                                                 .filter(
                                                         look ->
-                                                                look.follows(
-                                                                        topology.epoch(),
-                                                                        node.getKey()))
+                                                                !look.replayed()
+                                                                        .equals(
+                                                                                node.getValue()
+                                                                                        .at()))
                                                 .isPresent());
         NodeAccess access =
                 site.recovery().access(new Promise(topology.epoch(), site.book().token()));
-        tell(topology, sight, access);
+        boolean told = tell(topology, sight, access);
         sight.far()
                 .forEach(
                         (node, look) -> {
@@ -94,7 +95,16 @@ final class FarUpkeep {
             // One after the other: each needs the primary's lock for a moment, and nobody's is
             // taken away.
             site.later(
-                    "send", SEND_AGAIN, () -> apart.forEach(node -> send(access, topology, node)));
+                    "send",
+                    SEND_AGAIN,
+                    () ->
+                            apart.forEach(
+                                    node ->
+                                            send(
+                                                    access,
+                                                    topology,
+                                                    node,
+                                                    sight.of(node).orElseThrow().replayed())));
         }
         Lsn needed = needed(topology, sight);
         sight.home()
@@ -107,7 +117,7 @@ final class FarUpkeep {
                                         () -> {
                                             try (Session session = site.looks().open(node)) {
                                                 SiteSlots.keep(session, needed);
-                                                if (node.equals(topology.primary())) {
+                                                if (told && node.equals(topology.primary())) {
                                                     SiteSlots.offer(
                                                             session,
                                                             topology.epoch(),
@@ -130,7 +140,8 @@ final class FarUpkeep {
                 .orElse(Lsn.ZERO);
     }
 
-    private void tell(Topology topology, SiteSight sight, NodeAccess access) {
+    /** Whether it has nothing to tell, or nobody to tell it on. */
+    private boolean tell(Topology topology, SiteSight sight, NodeAccess access) {
         Map<String, Rejoin.How> cures = new TreeMap<>();
         astray.forEach((node, found) -> cures.put(node, found.cure()));
         Optional<NodeLook> primary = sight.of(topology.primary());
@@ -142,7 +153,7 @@ final class FarUpkeep {
                                         note.astray().equals(cures)
                                                 && Notes.same(note.topology(), topology))
                         .isPresent()) {
-            return;
+            return true;
         }
         site.later(
                 "note",
@@ -150,9 +161,7 @@ final class FarUpkeep {
                 () -> {
                     try (Session session = site.looks().open(topology.primary())) {
                         if (told.isEmpty()) {
-                            session.query(
-                                    "set synchronous_commit = local; " + Notes.TABLES,
-                                    NodeLooks.PATIENCE);
+                            session.query(Notes.TABLES, NodeLooks.PATIENCE);
                         }
                         Notes.write(
                                 session,
@@ -162,6 +171,7 @@ final class FarUpkeep {
                         SiteSlots.offer(session, topology.epoch(), site.spec().farNodes());
                     }
                 });
+        return false;
     }
 
     /**
@@ -197,7 +207,7 @@ final class FarUpkeep {
         }
     }
 
-    private void send(NodeAccess access, Topology topology, String node) {
+    private void send(NodeAccess access, Topology topology, String node, Lsn at) {
         NotRepointed objection = new FollowerRepair(access, topology).repair(node);
         if (objection == null && starves(node, topology.primary())) {
             objection =
@@ -205,10 +215,8 @@ final class FarUpkeep {
                             "needs WAL that " + topology.primary() + " does not have",
                             Rejoin.How.RECLONED);
         }
-        if (objection == null) {
-            astray.remove(node);
-        } else if (objection.cure() != null) {
-            astray.put(node, new Astray(topology.epoch(), objection.cure()));
+        if (objection != null && objection.cure() != null) {
+            astray.put(node, new Astray(topology.epoch(), objection.cure(), at));
         }
         String outcome = objection == null ? "sent to " + topology.primary() : objection.why();
         if (!outcome.equals(logged.put(node, outcome))) {

@@ -19,6 +19,7 @@ final class Notes {
     /** The control role owns the schema, so that a second site needs no further grant. */
     static final String TABLES =
             """
+            set synchronous_commit = local; set client_min_messages = warning;
             create table if not exists pgbaton.site (epoch bigint primary key, site text not null);
             create table if not exists pgbaton.site_note (kind text primary key, note text not null)""";
 

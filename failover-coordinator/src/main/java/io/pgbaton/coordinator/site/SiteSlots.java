@@ -17,6 +17,13 @@ import java.util.stream.Collectors;
 final class SiteSlots {
     private static final String OTHER_SITE = Sql.literal(SlotNames.OTHER_SITE);
 
+    private static final String WAITS_AT =
+            """
+            select greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())::text from pg_stat_activity
+             where backend_type = 'startup' and wait_event in ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')
+               and current_setting('restore_command') = ''
+            """;
+
     private SiteSlots() {}
 
     /**
@@ -66,14 +73,7 @@ final class SiteSlots {
      * after it had removed the segment.
      */
     static boolean cameTooLate(Session standby, Session primary) throws NodeException {
-        String wanted =
-                standby.query(
-                                """
-        select greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())::text from pg_stat_activity
-         where backend_type = 'startup' and wait_event = 'RecoveryRetrieveRetryInterval' and current_setting('restore_command') = ''
-        """,
-                                NodeLooks.PATIENCE)
-                        .single();
+        String wanted = standby.query(WAITS_AT, NodeLooks.PATIENCE).single();
         return wanted != null
                 && primary.query(
                                 "select min(substr(name, 9) collate \"C\") > substr(pg_walfile_name(%s), 9) from pg_ls_waldir() where name ~ '^[0-9A-F]{24}$'"
