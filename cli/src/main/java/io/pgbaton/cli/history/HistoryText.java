@@ -96,7 +96,10 @@ final class HistoryText {
         return switch (epoch.outcome()) {
             case BEGUN -> "running";
             case SEALED -> "sealed";
-            case ABANDONED -> "abandoned";
+            case ABANDONED ->
+                    epoch.journal() != null && epoch.journal().gives()
+                            ? "handed over"
+                            : "abandoned";
             case READOPTED -> "re-adopted";
         };
     }

@@ -170,6 +170,14 @@ public record Journal(
     }
 
     /**
+     * This journal as its epoch's record keeps it, where it has no end because the other site has
+     * the writes, or an epoch above it begins.
+     */
+    public Journal left() {
+        return copy(token, RecoveryPhase.ABANDONED, candidate, restoreCommands, steps);
+    }
+
+    /**
      * Whether it was given up before {@link RecoveryPhase#SEALING}: nobody was sent to its
      * candidate then, or ever will be.
      */

@@ -206,9 +206,11 @@ final class Term implements Runnable {
 
     private Engine streaming(RecoveryContext context) {
         Supplier<HomeEngine> home = () -> new StreamingEngine(decider, context, book, lease);
-        return context.spec().sites() == null
-                ? home.get()
-                : new SiteEngine(decider, context, book, home);
+        if (context.spec().sites() != null) {
+            return new SiteEngine(decider, context, book, home);
+        }
+        SiteEngine.absent(context, book);
+        return home.get();
     }
 
     private boolean due() {

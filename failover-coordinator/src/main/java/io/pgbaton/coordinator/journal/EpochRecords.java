@@ -57,6 +57,11 @@ final class EpochRecords {
         return sealed.compareTo(highest) > 0 ? sealed : highest;
     }
 
+    /** The record of an open journal's epoch that nobody goes on with. */
+    Change<EpochRecord> left(Journal open) {
+        return change(open.left(), EpochRecord.Outcome.ABANDONED);
+    }
+
     /** The record of a journal's epoch as it is now. */
     Change<EpochRecord> change(Journal journal, EpochRecord.Outcome outcome) {
         return change(journal, outcome, List.of());

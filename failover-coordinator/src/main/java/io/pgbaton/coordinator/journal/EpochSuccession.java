@@ -106,9 +106,14 @@ public final class EpochSuccession {
             throw new IllegalStateException(
                     "epoch " + next.epoch() + " is not above all on record");
         }
-        return open != null && open.phase().next().contains(RecoveryPhase.ABANDONED)
-                ? succeed(open, next, open.promotedHere(nodes), also)
-                : owned(next, also);
+        if (open != null && open.phase().next().contains(RecoveryPhase.ABANDONED)) {
+            return succeed(open, next, open.promotedHere(nodes), also);
+        }
+        List<Change<?>> changes = new ArrayList<>(also);
+        if (open != null) {
+            changes.add(records.left(open));
+        }
+        return owned(next, changes);
     }
 
     private Journal next(Journal given, String reason, Instant now) {

@@ -51,7 +51,7 @@ public final class JournalBook {
         this.succession = new EpochSuccession(cluster, keys, records);
         this.requests = new Requests(cluster, keys);
         this.notices = new Notices(cluster, keys);
-        this.site = new SiteBook(cluster, keys, succession);
+        this.site = new SiteBook(cluster, keys, records, succession);
     }
 
     /** One of the same term for another thread, which has read nothing yet. */

@@ -26,9 +26,11 @@ import org.jspecify.annotations.Nullable;
 public final class SiteBook {
     private final String cluster;
     private final FencedKeys keys;
+    private final EpochRecords records;
     private final EpochSuccession succession;
 
-    SiteBook(String cluster, FencedKeys keys, EpochSuccession succession) {
+    SiteBook(String cluster, FencedKeys keys, EpochRecords records, EpochSuccession succession) {
+        this.records = records;
         this.cluster = cluster;
         this.keys = keys;
         this.succession = succession;
@@ -80,6 +82,9 @@ public final class SiteBook {
         List<Change<?>> changes = new ArrayList<>();
         changes.add(keys.change(Key.topology(cluster), theirs));
         changes.add(keys.change(Key.site(cluster), record));
+        keys.value(Key.recovery(cluster))
+                .filter(journal -> !journal.phase().terminal())
+                .ifPresent(open -> changes.add(records.left(open)));
         Stream.of(
                         Key.recovery(cluster),
                         Key.consent(cluster),
@@ -121,8 +126,12 @@ public final class SiteBook {
 
     /** Ends a journal in which nothing was done but to wait; its epoch stays on record. */
     public void stopAwaiting() {
-        if (keys.value(Key.recovery(cluster)).filter(Journal::awaits).isPresent()) {
-            keys.put(Key.recovery(cluster), null, 0);
-        }
+        keys.value(Key.recovery(cluster))
+                .filter(Journal::awaits)
+                .ifPresent(
+                        open ->
+                                keys.commit(
+                                        keys.change(Key.recovery(cluster), null),
+                                        records.left(open)));
     }
 }

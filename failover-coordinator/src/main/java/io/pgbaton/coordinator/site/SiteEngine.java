@@ -84,6 +84,13 @@ public final class SiteEngine implements Engine {
         this.news = new SiteNews(site);
     }
 
+    /** For a cluster file without sites: alerts about one that was taken out are over. */
+    public static void absent(RecoveryContext context, JournalBook book) {
+        if (book.site().report().isPresent()) {
+            SiteNews.forget(context);
+        }
+    }
+
     @Override
     public ClusterSpec spec() {
         return site.spec();

@@ -12,6 +12,7 @@ import io.pgbaton.coordinator.domain.NodeLook;
 import io.pgbaton.coordinator.domain.Since;
 import io.pgbaton.coordinator.domain.SiteReports;
 import io.pgbaton.coordinator.domain.SiteSight;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.alerts.TellingPace;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,6 +100,11 @@ final class SiteNews {
                 Alert.ofNode(site.recovery(), alert.subject(), alert.alert()).clear();
             }
         }
+    }
+
+    /** Ends what was told of the sites of a cluster that has one only by now. */
+    static void forget(RecoveryContext context) {
+        List.of(SILENT, LAGS, BOTH, LOST).forEach(name -> Alert.ofCluster(context, name).clear());
     }
 
     private void both(SiteSight sight) {

@@ -1,7 +1,10 @@
 package io.pgbaton.lab.command;
 
+import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.Site;
+import io.pgbaton.lab.cluster.LabClusterFile;
+import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.sites.PlannedMove;
@@ -107,6 +110,24 @@ final class SitesDemo {
             lab.sites().healLink();
             lab.sites().boot(Site.A);
             String primary = cluster.awaitWhole().primary();
+            Await.until(
+                    "site a to tell that its nodes follow",
+                    CALM,
+                    () ->
+                            cluster.etcd(Site.A)
+                                    .get(Key.siteReport(LabClusterFile.CLUSTER))
+                                    .filter(
+                                            report ->
+                                                    report.nodes().stream()
+                                                            .allMatch(
+                                                                    node ->
+                                                                            node.node()
+                                                                                            .equals(
+                                                                                                    primary)
+                                                                                    || node
+                                                                                                    .completeUntil()
+                                                                                            != null))
+                                    .isPresent());
             int lost = clients.lostOn(lab.node(primary)).size();
             Screen.say(
                     "all nodes follow %s; %d of the writes since the disaster are lost"

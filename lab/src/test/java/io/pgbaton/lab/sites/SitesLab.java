@@ -3,6 +3,7 @@ package io.pgbaton.lab.sites;
 import static io.pgbaton.lab.cluster.LabClusterFile.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
@@ -159,6 +160,8 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
         assertThat(move.clients().flawless()).as(move.clients().sentence()).isTrue();
         assertThat(move.lost()).isEmpty();
         assertThat(recloned()).isEmpty();
+        assertThat(cluster().etcd(site.other()).below(Key.epochsPrefix(CLUSTER), EpochRecord.class))
+                .noneMatch(epoch -> epoch.outcome() == EpochRecord.Outcome.BEGUN);
         await("the slots on " + old.name() + " to go", () -> new NodeData(old).hasNoSlots());
     }
 
