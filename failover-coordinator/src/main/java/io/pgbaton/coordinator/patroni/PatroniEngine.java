@@ -73,6 +73,11 @@ public final class PatroniEngine implements Engine {
 
     private boolean calm;
 
+    /** The wait for Patroni takes many rounds, and is timed as one step. */
+    private @Nullable StepTimes times;
+
+    private Epoch timed = Epoch.NONE;
+
     /** Why the cluster could not be adopted, as it was told last. */
     private String refused = "";
 
@@ -271,11 +276,7 @@ public final class PatroniEngine implements Engine {
                 book.topology().orElseThrow(() -> new IllegalStateException("no topology"));
         PatroniRecovery.Found found =
                 recovery.follow(
-                        journal,
-                        before,
-                        new StepTimes(context.clock()),
-                        SLICE,
-                        () -> settled(journal, before));
+                        journal, before, timesOf(journal), SLICE, () -> settled(journal, before));
         switch (found) {
             case PatroniRecovery.Found.Nobody(String why) ->
                     unproven.look(why, patroni.now().filter(PatroniState::paused).isPresent());
@@ -287,6 +288,14 @@ public final class PatroniEngine implements Engine {
                 proof.close();
             }
         }
+    }
+
+    private StepTimes timesOf(Journal open) {
+        if (times == null || !timed.equals(open.epoch())) {
+            times = new StepTimes(context.clock());
+            timed = open.epoch();
+        }
+        return times;
     }
 
     /** Whether the old primary, which still leads, may have its clients back. */

@@ -9,12 +9,16 @@ import io.pgbaton.events.RecoveryCompleted;
 import io.pgbaton.events.TopologyChanged;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What a sealed epoch leaves behind: the topology, the hold, the events. */
 public final class Sealing {
+
+    /** A smaller difference is rounding, or the time that etcd took to store the seal. */
+    private static final Duration NOTICEABLE = Duration.ofMillis(100);
 
     private Sealing() {}
 
@@ -58,9 +62,25 @@ public final class Sealing {
                                 journal.kind().name(),
                                 journal.oldPrimary(),
                                 topology.primary(),
-                                millis,
+                                withWait(millis, Duration.between(journal.began(), at)),
                                 toRejoin,
                                 at));
+    }
+
+    /**
+     * A recovery that was refused for a while, or taken over by another coordinator, has timed only
+     * its last attempt. The time before that becomes the first step, so that the steps add up to
+     * the whole recovery.
+     */
+    private static Map<String, Long> withWait(Map<String, Long> millis, Duration whole) {
+        long untimed = whole.toMillis() - millis.values().stream().mapToLong(Long::longValue).sum();
+        if (untimed < NOTICEABLE.toMillis()) {
+            return millis;
+        }
+        Map<String, Long> all = new LinkedHashMap<>();
+        all.put("wait", untimed);
+        millis.forEach((step, took) -> all.merge(step, took, Long::sum));
+        return all;
     }
 
     /** The event that tells a topology. */

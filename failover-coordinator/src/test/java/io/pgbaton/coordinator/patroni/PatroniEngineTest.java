@@ -18,6 +18,8 @@ import io.pgbaton.coordinator.journal.Epochs;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
+import io.pgbaton.events.RecoveryCompleted;
+import io.pgbaton.operations.news.Story;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +72,31 @@ class PatroniEngineTest {
                         () ->
                                 assertThat(fixture.told)
                                         .hasAtLeastOneElementOfType(AlertResolved.class));
+    }
+
+    @Test
+    void shouldReportHowLongTheWholeFailoverTook() {
+        // Given
+        fixture.patroni("members/pg2", DeciderFixture.member("10.0.0.2"));
+        fixture.patroni("members/pg3", DeciderFixture.member("10.0.0.3"));
+        fixture.patroni("leader", "pg2");
+        Journal open = Epochs.begin(fixture.book, "pg1", "dead: a test", DeciderFixture.NOW);
+        letsIn = true;
+
+        // When
+        fixture.pass(Duration.ofHours(1));
+        await().until(
+                        () -> {
+                            engine.round(fixture.topology("pg1"), open);
+                            return fixture.book.open().isEmpty();
+                        });
+
+        // Then
+        assertThat(fixture.told)
+                .filteredOn(RecoveryCompleted.class::isInstance)
+                .singleElement()
+                .extracting(event -> Story.of(event).orElseThrow())
+                .isEqualTo("pg2 takes the writes, 3600000 ms after the failover began.");
     }
 
     /** Nobody comes by itself, however long one waits. */
