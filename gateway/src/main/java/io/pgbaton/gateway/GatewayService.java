@@ -21,6 +21,7 @@ import io.pgbaton.gateway.webhook.HttpPost;
 import io.pgbaton.gateway.webhook.SenderElection;
 import io.pgbaton.gateway.webhook.StoreAlarm;
 import io.pgbaton.http.HttpConfig;
+import io.pgbaton.operations.news.RepeatedReports;
 import io.pgbaton.operations.receivers.ReceiverKeys;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.MonitorClient;
@@ -192,6 +193,7 @@ public class GatewayService {
                 cards,
                 Receivers.of(Objects.requireNonNull(mirror)),
                 events.memory().newest(EVENTS_READ).stream()
+                        .filter(new RepeatedReports()::isNew)
                         .map(Page.Line::of)
                         .flatMap(Optional::stream)
                         .limit(EVENTS_SHOWN)

@@ -109,7 +109,7 @@ public final class DemoCommand implements Callable<Integer> {
         try (FailoverDrill drill = new FailoverDrill(lab, CONNECTIONS, PER_SECOND)) {
             DrillOutcome outcome;
             boolean reported;
-            try (EventPrinter printer = new EventPrinter()) {
+            try (EventPrinter printer = EventPrinter.ofFailover()) {
                 outcome = drill.run(printer);
                 reported = drill.awaitReportedDown(outcome.oldPrimary(), REPORTED_DOWN);
             }

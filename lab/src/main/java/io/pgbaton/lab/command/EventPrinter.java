@@ -5,6 +5,7 @@ import io.pgbaton.events.Event;
 import io.pgbaton.events.RecoveryAdvanced;
 import io.pgbaton.lab.drill.FailoverDrill;
 import io.pgbaton.operations.news.EventLine;
+import io.pgbaton.operations.news.RepeatedReports;
 import io.pgbaton.operations.news.Story;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,20 +24,38 @@ final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
 
     private final List<Envelope> waiting = new ArrayList<>();
     private final Thread thread = Thread.ofVirtual().start(this::tell);
+    private final RepeatedReports reports = new RepeatedReports();
+    private final String intent;
+    private final String result;
     private @Nullable Instant killed;
     private boolean done;
+
+    private EventPrinter(String intent, String result) {
+        this.intent = intent;
+        this.result = result;
+    }
+
+    /** For a drill that kills the primary's host. */
+    static EventPrinter ofFailover() {
+        return new EventPrinter("killing its whole host", "is dead");
+    }
+
+    /** For a drill that requests a switchover. */
+    static EventPrinter ofSwitchover() {
+        return new EventPrinter("requesting a switchover", "is asked to hand over");
+    }
 
     @Override
     public void before(String primary, long epoch) {
         Screen.say(
-                "clients write through PgBouncer to %s (epoch %d); killing its whole host"
-                        .formatted(primary, epoch));
+                "clients write through PgBouncer to %s (epoch %d); %s"
+                        .formatted(primary, epoch, intent));
     }
 
     @Override
     public synchronized void killed(String primary, Instant at) {
         killed = at;
-        Screen.detail("%+6d ms  %s is dead".formatted(0, primary));
+        Screen.detail("%+6d ms  %s %s".formatted(0, primary, result));
     }
 
     @Override
@@ -68,14 +87,13 @@ final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
     private synchronized boolean tellWhatIsOld() {
         Instant kill = killed;
         if (kill == null) {
-            waiting.clear();
             return done;
         }
         Instant limit = done ? Instant.MAX : Instant.now().minus(MOMENT);
         waiting.sort(Comparator.comparing(Envelope::time));
         while (!waiting.isEmpty() && waiting.getFirst().time().isBefore(limit)) {
             Envelope next = waiting.removeFirst();
-            if (!next.time().isBefore(kill)) {
+            if (!next.time().isBefore(kill) && reports.isNew(next)) {
                 long after = Duration.between(kill, next.time()).toMillis();
                 text(next.data())
                         .ifPresent(what -> Screen.detail("%+6d ms  %s".formatted(after, what)));

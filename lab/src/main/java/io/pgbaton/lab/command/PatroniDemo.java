@@ -8,6 +8,7 @@ import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.FailoverDrill;
 import io.pgbaton.lab.host.RunFolder;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /**
  * The classic chain: clients, PgBouncer, pgpool-II, and nodes that Patroni runs. The role is moved
@@ -49,18 +50,28 @@ final class PatroniDemo {
         Screen.say("waiting until the JVMs that have just started leave the processors alone");
         lab.settle(CALM);
         boolean moved =
-                drill(lab, "pgbaton switchover, while clients write", SwitchoverOrder::carryOut);
-        boolean failedOver = drill(lab, "killing the whole host of the primary", Lab::kill);
+                drill(
+                        lab,
+                        "pgbaton switchover, while clients write",
+                        SwitchoverOrder::carryOut,
+                        EventPrinter::ofSwitchover);
+        boolean failedOver =
+                drill(
+                        lab,
+                        "killing the whole host of the primary",
+                        Lab::kill,
+                        EventPrinter::ofFailover);
         Screen.show(LabAdoption.cli(lab, "status"));
         return moved && failedOver;
     }
 
-    private static boolean drill(Lab lab, String what, FailoverDrill.Blow blow)
+    private static boolean drill(
+            Lab lab, String what, FailoverDrill.Blow blow, Supplier<EventPrinter> printers)
             throws InterruptedException {
         Screen.say(what);
         try (FailoverDrill drill = new FailoverDrill(lab, CONNECTIONS, PER_SECOND, blow)) {
             DrillOutcome outcome;
-            try (EventPrinter printer = new EventPrinter()) {
+            try (EventPrinter printer = printers.get()) {
                 outcome = drill.run(printer);
             }
             Summary.print(outcome, RunFolder.seenFromOutside(lab.run().logs()));

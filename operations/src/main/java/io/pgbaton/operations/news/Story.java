@@ -68,7 +68,9 @@ public final class Story {
                             "Pool %s cannot be led to the primary: %s."
                                     .formatted(e.pool(), e.reason()));
             case PoolDrifted e ->
-                    Optional.of("Pool " + e.pool() + " was changed by others, and is put right.");
+                    Optional.of(
+                            "Pool %s was changed outside pgbaton: %s."
+                                    .formatted(e.pool(), e.found()));
             case AlertOpened e -> Optional.of(sentence(e.text(), e.subjectName()));
             case AlertResolved e ->
                     Optional.of("Over: %s of %s.".formatted(e.alert(), e.subjectName()));
