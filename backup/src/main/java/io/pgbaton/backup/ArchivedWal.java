@@ -107,6 +107,23 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
         return missing(number(from), Math.max(last, number(sent)));
     }
 
+    /** The first segment from a position on that is missing although a later one is there. */
+    Optional<String> firstGap(Lsn from) {
+        return files.tailMap(number(from)).isEmpty()
+                ? Optional.empty()
+                : missing(number(from), files.lastKey());
+    }
+
+    /** The name of the last segment; there must be one. */
+    String newest() {
+        return name(files.lastKey());
+    }
+
+    /** Without the segments that are later than this one. */
+    ArchivedWal upTo(String segment) {
+        return new ArchivedWal(line, segmentSize, files.headMap(number(segment) + 1));
+    }
+
     private Optional<String> missing(long first, long last) {
         long expected = first;
         for (long number : files.subMap(first, last + 1).keySet()) {

@@ -4,10 +4,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
-import io.pgbaton.connect.node.Sql;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Has a living primary archive the segment that it is writing, so that a restore can lead to what
@@ -15,13 +12,10 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class LastSegment {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
     private LastSegment() {}
 
     /**
-     * Returns once it is in the repository.
+     * Returns once it is in the repository, or the archiver has stalled.
      *
      * @return whether it is; where not, a restore ends with an earlier one
      */
@@ -36,18 +30,8 @@ public final class LastSegment {
                                     timeout)
                             .single();
             session.query("select pg_switch_wal()", timeout);
-            String archived =
-                    "select substr(last_archived_wal, 1, 24) >= "
-                            + Sql.literal(String.valueOf(segment))
-                            + " from pg_stat_archiver";
-            long deadline = System.nanoTime() + PATIENCE.toNanos();
-            while (!session.query(archived, timeout).isTrue()) {
-                if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
-                    return false;
-                }
-                LockSupport.parkNanos(LOOK_NANOS);
-            }
-            return true;
+            return new ArchiverWait(dialer, spec, primary, timeout)
+                    .await(String.valueOf(segment), () -> false);
         } catch (NodeException e) {
             return false;
         }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +35,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeline the cluster's sealed one: what another has written is not of the cluster
  * @param progress told of each step
+ * @param archiver asked before a file is declared missing in the repository
  */
-public record Restore(ClusterSpec spec, int timeline, Consumer<String> progress) {
+public record Restore(
+        ClusterSpec spec, int timeline, Consumer<String> progress, Archiver archiver) {
+
+    /** The archiver of a running primary, which may be about to deliver a file. */
+    @FunctionalInterface
+    public interface Archiver {
+        /**
+         * Waits until the primary has archived a WAL file.
+         *
+         * @param arrived checks whether the repository has the file
+         * @return false if the archiver has stalled, or the primary is unreachable
+         */
+        boolean await(String file, BooleanSupplier arrived);
+    }
+
+    /** From the repository as it is, without waiting for a primary. */
+    public Restore(ClusterSpec spec, int timeline, Consumer<String> progress) {
+        this(spec, timeline, progress, (file, arrived) -> false);
+    }
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -153,9 +173,7 @@ public record Restore(ClusterSpec spec, int timeline, Consumer<String> progress)
             tool.restore(backup.label(), data, place.tablespaces(), again);
             place.unpacked();
             ServerPrograms programs = ServerPrograms.of(data);
-            ArchivedWal archived =
-                    ArchivedWal.of(
-                            tool.segments(), line(tool, backup, data), programs.segmentSize(data));
+            ArchivedWal archived = archived(tool, backup, data, programs.segmentSize(data));
             useless = useless(backup, archived);
             if (useless.isEmpty()) {
                 // That of the backup needs no history.
@@ -169,6 +187,17 @@ public record Restore(ClusterSpec spec, int timeline, Consumer<String> progress)
         }
         throw new BackupTrouble(
                 "no backup can be restored: " + useless + "; take one: pgbaton backup now");
+    }
+
+    /** A tool that uploads several segments at once leaves gaps, which close within moments. */
+    private ArchivedWal archived(BackupTool tool, TakenBackup backup, Path data, long segmentSize) {
+        TimelineHistory line = line(tool, backup, data);
+        ArchivedWal listed = ArchivedWal.of(tool.segments(), line, segmentSize);
+        if (listed.firstGap(backup.start()).isEmpty()
+                || !archiver.await(listed.newest(), () -> false)) {
+            return listed;
+        }
+        return ArchivedWal.of(tool.segments(), line, segmentSize).upTo(listed.newest());
     }
 
     /** Why a backup does not lead to the cluster's present line; empty where it does. */
@@ -313,14 +342,21 @@ public record Restore(ClusterSpec spec, int timeline, Consumer<String> progress)
             return new TimelineHistory(1, List.of());
         }
         Path fetched = data.resolve("history");
+        String file = "%08X.history".formatted(timeline);
+        BooleanSupplier arrived = () -> Files.exists(fetched) || tool.fetch(file, data, fetched);
         try {
-            if (!tool.fetch("%08X.history".formatted(timeline), data, fetched)) {
+            Files.deleteIfExists(fetched);
+            if (!arrived.getAsBoolean()) {
                 if (backup.timeline() == timeline) {
                     return new TimelineHistory(timeline, List.of());
                 }
+                progress.accept("waiting for the primary to archive " + file);
+                archiver.await(file, arrived);
+            }
+            if (!arrived.getAsBoolean()) {
                 throw new BackupTrouble(
-                        "nothing of timeline %d, the cluster's newest, is in the repository yet; look why its primary does not archive: docs/backups.md"
-                                .formatted(timeline));
+                        "%s, the history of the cluster's current timeline, is not in the repository; check why the primary does not archive: docs/backups.md#archive-behind"
+                                .formatted(file));
             }
             String text = Files.readString(fetched);
             Files.delete(fetched);

@@ -1,5 +1,6 @@
 package io.pgbaton.scheduler.work;
 
+import io.pgbaton.backup.ArchiverWait;
 import io.pgbaton.backup.BackupTool;
 import io.pgbaton.backup.BackupTrouble;
 import io.pgbaton.backup.CopyFolder;
@@ -39,7 +40,13 @@ final class DrillJob implements Job {
         Instant last =
                 Heartbeats.newest(context.dialer(), spec, topology.primary(), BackupContext.TIMEOUT)
                         .orElseGet(context.clock()::instant);
-        Restore restore = new Restore(spec, topology.timeline(), progress);
+        Restore restore =
+                new Restore(
+                        spec,
+                        topology.timeline(),
+                        progress,
+                        new ArchiverWait(
+                                context.dialer(), spec, topology.primary(), BackupContext.TIMEOUT));
         List<BackupRun.Proof> proofs = new ArrayList<>();
         for (BackupTool repository : restore.repositories()) {
             try (CopyFolder folder = CopyFolder.in(context.drills())) {

@@ -13,6 +13,7 @@ import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
+import io.pgbaton.lab.cluster.SwitchoverOrder;
 import io.pgbaton.lab.drill.RestoredOrders;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.LabFailure;
@@ -37,10 +38,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -101,6 +104,41 @@ abstract class BackupStories {
         // Then
         assertThat(told)
                 .contains("of " + lab.primary().orElseThrow().name() + " is in the repository");
+    }
+
+    @Test
+    @Tag("long-backup")
+    @Order(20)
+    void shouldLetADrillWaitUntilANewPrimaryHasArchivedItsTimeline() {
+        // Given
+        Lab lab = lab();
+        LabAdoption.cli(lab, "backup", "now");
+        onAllNodes(lab, "alter system set archive_command = 'false'");
+        CompletableFuture<String> drill;
+        try {
+            SwitchoverOrder.carryOut(lab, lab.primary().orElseThrow().name());
+
+            // When
+            drill = CompletableFuture.supplyAsync(() -> LabAdoption.cli(lab, "drill", "now"));
+            await().atMost(PATIENCE).until(() -> drill.isDone() || waitsForTheArchiver(lab));
+        } finally {
+            onAllNodes(lab, "alter system reset archive_command");
+        }
+
+        // Then
+        assertThat(drill.join()).contains("can be restored");
+    }
+
+    private static void onAllNodes(Lab lab, String setting) {
+        lab.nodes().forEach(node -> node.asSuperuser(setting + ";\nselect pg_reload_conf();"));
+    }
+
+    private static boolean waitsForTheArchiver(Lab lab) {
+        return new EtcdJsonClient(lab)
+                .get(BackupKeys.run(LabClusterFile.CLUSTER, RunKind.DRILL))
+                .map(BackupRun::answer)
+                .filter(doing -> doing.startsWith("waiting for the primary to archive"))
+                .isPresent();
     }
 
     @Test
