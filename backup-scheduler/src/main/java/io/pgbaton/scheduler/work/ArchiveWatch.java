@@ -74,6 +74,13 @@ final class ArchiveWatch implements Runnable {
 
     /** Now, at what the store has. */
     void look(ClusterView now) {
+        if (now.follows()) {
+            // Only the active site archives and takes backups, so nothing here could resolve these.
+            sides.clear();
+            List.of(ALERT, BackupJob.ALERT, DrillJob.ALERT, HoleWatch.ALERT)
+                    .forEach(context::clear);
+            return;
+        }
         ClusterSpec spec = now.spec();
         Backup backup = spec == null ? null : spec.backup();
         if (spec == null || backup == null || now.topology() == null || now.unsettled()) {

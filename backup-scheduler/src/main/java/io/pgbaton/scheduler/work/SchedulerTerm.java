@@ -113,16 +113,18 @@ final class SchedulerTerm implements Runnable {
     /** Whoever waits at a terminal is told at once, unless the primary has changed meanwhile. */
     private void failed(RunKind kind, Topology topology, BackupRun run, String why) {
         LOG.warnf("%s failed cluster=%s cause=%s", kind.word(), context.cluster(), why);
-        boolean moved =
-                view.get()
-                        .map(ClusterView::topology)
-                        .filter(now -> !now.value().epoch().equals(topology.epoch()))
-                        .isPresent();
+        boolean moved = view.get().filter(now -> movedSince(topology, now)).isPresent();
         if ((run.scheduled() || moved) && run.tries() < RunPlan.TRIES) {
             runs.write(kind, run.again(context.clock().instant(), why));
         } else {
             giveUp(kind, run, why);
         }
+    }
+
+    /** A switchover interrupts a backup before its new epoch is sealed, so that counts too. */
+    static boolean movedSince(Topology began, ClusterView now) {
+        Versioned<Topology> sealed = now.topology();
+        return now.unsettled() || (sealed != null && !sealed.value().epoch().equals(began.epoch()));
     }
 
     private void giveUp(RunKind kind, BackupRun run, String why) {

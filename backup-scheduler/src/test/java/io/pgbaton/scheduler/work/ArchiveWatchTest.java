@@ -110,6 +110,20 @@ class ArchiveWatchTest {
                         + " --config /etc/wal-g/orders-18.json");
     }
 
+    @Test
+    void shouldResolveTheAlertWhenTheOtherSiteHasTakenOver() {
+        // Given
+        cluster.has(ArchivingPrimary.off(false));
+        lookFor(Duration.ofMinutes(3));
+        await().until(() -> !cluster.told.isEmpty());
+
+        // When
+        watch.look(cluster.atStandbySite());
+
+        // Then
+        await().until(() -> cluster.told.getLast() instanceof AlertResolved);
+    }
+
     private void lookFor(Duration time) {
         lookFor(time, null);
     }

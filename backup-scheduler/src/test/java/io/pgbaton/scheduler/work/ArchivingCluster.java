@@ -3,6 +3,7 @@ package io.pgbaton.scheduler.work;
 import io.pgbaton.backup.ArchivingPrimary;
 import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
@@ -101,14 +102,32 @@ final class ArchivingCluster {
      * @param upgrade that is under way; null: none
      */
     ClusterView view(@Nullable MajorUpgrade upgrade) {
+        return view(spec, null, upgrade);
+    }
+
+    /** A switchover from pg1 has begun. */
+    ClusterView duringSwitchover() {
+        return view(
+                spec,
+                Journal.begin(new Epoch(5), 1, Journal.Kind.SWITCHOVER, "pg1", "requested", NOON),
+                null);
+    }
+
+    /** As seen from a site that has handed over to that of pg1. */
+    ClusterView atStandbySite() {
+        return view(ClusterFiles.atSite("b", ""), null, null);
+    }
+
+    private ClusterView view(
+            ClusterSpec declared, @Nullable Journal journal, @Nullable MajorUpgrade upgrade) {
         return new ClusterView(
                 "orders",
                 1,
-                spec,
+                declared,
                 null,
                 null,
                 new Versioned<>(topology, 1, 1),
-                null,
+                journal == null ? null : new Versioned<>(journal, 1, 1),
                 null,
                 null,
                 null,

@@ -1,8 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.coordinator.adapter.StoreRollback;
-import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
@@ -22,6 +20,7 @@ final class FindingsWatch {
     private final RecoveryContext context;
     private final PartsWatch parts;
     private final LastingFindings lasting;
+    private final ObsoleteAlerts obsolete;
     private final JournalBook book;
 
     /**
@@ -33,6 +32,7 @@ final class FindingsWatch {
         this.context = context;
         this.parts = new PartsWatch(decider, context.spec(), nanos);
         this.lasting = new LastingFindings(decider.store(), context, nanos);
+        this.obsolete = new ObsoleteAlerts(decider.store(), context);
     }
 
     private List<Finding> unreplaced(Topology topology) {
@@ -45,9 +45,9 @@ final class FindingsWatch {
                 .toList();
     }
 
-    /** Which parts of pgbaton itself are there. */
-    Parts parts() {
-        return parts.now();
+    /** Which parts of pgbaton itself are there, while the primary is healthy. */
+    Parts parts(Topology topology) {
+        return parts.now(topology, false);
     }
 
     /**
@@ -63,18 +63,17 @@ final class FindingsWatch {
             Set<String> following,
             Set<String> toldElsewhere) {
         if (lasting.due()) {
-            // The store knows the cluster again.
-            Alert.ofCluster(context, StoreRollback.LOST).clear();
+            obsolete.clear(topology);
             List<Finding> found =
                     Findings.of(
                             context.spec(),
                             topology,
                             judgement,
                             evidence,
-                            parts.now(),
+                            parts.now(topology, !judgement.refusing().isEmpty()),
                             following,
                             toldElsewhere);
-            lasting.look(found.isEmpty() ? unreplaced(topology) : found);
+            lasting.look(topology.epoch(), found.isEmpty() ? unreplaced(topology) : found);
         }
     }
 }

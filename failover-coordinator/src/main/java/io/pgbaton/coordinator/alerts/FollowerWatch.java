@@ -1,8 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.coordinator.adapter.StoreRollback;
-import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.domain.finding.Findings;
@@ -21,6 +19,7 @@ public final class FollowerWatch {
     private final PartsWatch parts;
     private final LastingFindings lasting;
     private final PoolsBehind pools;
+    private final ObsoleteAlerts obsolete;
 
     /**
      * @param nanos a monotonic clock
@@ -31,6 +30,7 @@ public final class FollowerWatch {
         this.parts = new PartsWatch(decider, context.spec(), nanos);
         this.lasting = new LastingFindings(decider.store(), context, nanos);
         this.pools = new PoolsBehind(decider.store(), context, nanos);
+        this.obsolete = new ObsoleteAlerts(decider.store(), context);
     }
 
     /** Whether this ends an alert of that name once it is over. */
@@ -42,14 +42,15 @@ public final class FollowerWatch {
 
     /** What is so now. */
     public List<Finding> found(Topology followed) {
-        return Findings.ofParts(context.spec(), followed, decider.evidence().now(), parts.now());
+        return Findings.ofParts(
+                context.spec(), followed, decider.evidence().now(), parts.now(followed, false));
     }
 
     /** Tells what lasts, unless it has looked a moment ago. */
     public void look(Topology followed) {
         if (lasting.due()) {
-            Alert.ofCluster(context, StoreRollback.LOST).clear();
-            lasting.look(found(followed));
+            obsolete.clear(followed);
+            lasting.look(followed.epoch(), found(followed));
             pools.look(followed);
         }
     }

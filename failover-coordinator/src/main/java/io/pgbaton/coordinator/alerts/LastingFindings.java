@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
@@ -17,16 +18,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes alerts of findings that last, and ends each when it is found no more. An alert that a
  * predecessor opened is kept. Used by one thread.
+ *
+ * <p>Only the time in which a finding was observed counts. Nothing is checked during a failover or
+ * a restore, so a finding from just before one and a finding from just after it do not add up to an
+ * alert.
  */
 final class LastingFindings {
 
     private static final Duration AGAIN = Duration.ofSeconds(1);
+
+    /** The most that one check adds to a finding's duration, however long ago the last one was. */
+    private static final Duration LONGEST_STEP = AGAIN.multipliedBy(2);
 
     private final Store store;
     private final RecoveryContext context;
     private final LongSupplier nanos;
     private final Map<Subject, Spell> spells = new HashMap<>();
     private @Nullable Long lookedAt;
+
+    /** A clock in nanoseconds that advances only while checks run. */
+    private long observed;
+
+    private Epoch epoch = Epoch.NONE;
     private boolean inherited;
 
     private record Subject(Finding.Kind kind, String name) {}
@@ -34,6 +47,7 @@ final class LastingFindings {
     /**
      * An unbroken time in which something was found.
      *
+     * @param since when it was found first, in observed time
      * @param last when it was found last
      * @param told whether its alert stands
      */
@@ -53,12 +67,23 @@ final class LastingFindings {
         return lookedAt == null || nanos.getAsLong() - lookedAt >= AGAIN.toNanos();
     }
 
-    /** Takes all that is found now. */
-    void look(Collection<Finding> found) {
+    /**
+     * Takes all that is found now.
+     *
+     * @param current the sealed epoch; in a new one, findings without an alert are timed from zero
+     */
+    void look(Epoch current, Collection<Finding> found) {
         long now = nanos.getAsLong();
+        if (lookedAt != null) {
+            observed += Math.min(now - lookedAt, LONGEST_STEP.toNanos());
+        }
         lookedAt = now;
         if (!inherited && !inherit(now)) {
             return;
+        }
+        if (!current.equals(epoch)) {
+            epoch = current;
+            spells.values().removeIf(spell -> !spell.told());
         }
         found.forEach(finding -> lasts(finding, now));
         spells.entrySet().removeIf(entry -> isOver(entry.getKey(), entry.getValue(), now));
@@ -66,8 +91,9 @@ final class LastingFindings {
 
     private void lasts(Finding finding, long now) {
         Subject subject = new Subject(finding.kind(), finding.subject());
-        Spell before = spells.getOrDefault(subject, new Spell(now, now, false));
-        boolean told = before.told() || now - before.since() >= finding.kind().patience().toNanos();
+        Spell before = spells.getOrDefault(subject, new Spell(observed, now, false));
+        boolean told =
+                before.told() || observed - before.since() >= finding.kind().patience().toNanos();
         spells.put(subject, new Spell(before.since(), now, told));
         if (told) {
             alert(subject).open(finding.critical() ? "critical" : "warning", finding.text());
@@ -94,7 +120,9 @@ final class LastingFindings {
                 StandingAlert stands = store.read(entry, StandingAlert.class).value();
                 for (Finding.Kind kind : Finding.Kind.values()) {
                     if (kind.label().equals(stands.alert())) {
-                        spells.put(new Subject(kind, stands.subject()), new Spell(now, now, true));
+                        spells.put(
+                                new Subject(kind, stands.subject()),
+                                new Spell(observed, now, true));
                     }
                 }
             }

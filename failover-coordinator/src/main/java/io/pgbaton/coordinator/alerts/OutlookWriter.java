@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * Keeps in the store what would come of it if one part more were lost, so that people can read it
@@ -25,14 +24,17 @@ final class OutlookWriter {
 
     private final RecoveryContext context;
     private final JournalBook book;
-    private final Supplier<Parts> parts;
+    private final Function<Topology, Parts> parts;
     private final Since since;
 
     /**
      * @param nanos a monotonic clock
      */
     OutlookWriter(
-            RecoveryContext context, JournalBook book, Supplier<Parts> parts, LongSupplier nanos) {
+            RecoveryContext context,
+            JournalBook book,
+            Function<Topology, Parts> parts,
+            LongSupplier nanos) {
         this.context = context;
         this.book = book;
         this.parts = parts;
@@ -54,7 +56,7 @@ final class OutlookWriter {
             return;
         }
         Outlook outlook =
-                new Forecast(context.spec(), topology, evidence, parts.get(), following)
+                new Forecast(context.spec(), topology, evidence, parts.apply(topology), following)
                         .outlook(successions);
         if (!book.notices().outlook().equals(Optional.of(outlook))) {
             book.notices().outlook(outlook);

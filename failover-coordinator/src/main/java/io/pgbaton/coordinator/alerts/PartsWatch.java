@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.alerts;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Configurator;
 import io.pgbaton.cluster.store.Key;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -35,7 +35,7 @@ final class PartsWatch {
     private final DeciderContext decider;
     private final ClusterSpec spec;
     private final Since since;
-    private volatile Registered registered = new Registered(Map.of(), 0, Set.of(), Set.of(), false);
+    private volatile Registered registered = new Registered(Map.of(), 0, Set.of(), Map.of(), false);
     private volatile Set<String> filling = Set.of();
     private volatile Set<String> learners = Set.of();
 
@@ -43,8 +43,16 @@ final class PartsWatch {
             Map<String, String> monitors,
             int coordinators,
             Set<String> poolsUnled,
-            Set<String> poolsBehind,
+            Map<String, PoolRecord> pools,
             boolean untold) {}
+
+    /**
+     * What the pool-configurators have recorded about a pool.
+     *
+     * @param applied the epoch whose primary the pool routes to
+     * @param byHand the databases that an operator has paused
+     */
+    private record PoolRecord(Epoch applied, Set<String> byHand) {}
 
     /**
      * @param nanos a monotonic clock
@@ -102,26 +110,39 @@ final class PartsWatch {
                         monitors,
                         store.list(Key.coordinatorsPrefix()).entries().size(),
                         unled(store),
-                        behind(store),
+                        pools(store),
                         store.get(ReceiverKeys.sender()).isEmpty()
                                 && !store.list(ReceiverKeys.declaredPrefix()).entries().isEmpty());
     }
 
+    private Map<String, PoolRecord> pools(Store store) {
+        Map<String, PoolRecord> pools = new HashMap<>();
+        for (ClusterSpec.Pool pool : spec.pools()) {
+            pools.put(
+                    pool.name(),
+                    new PoolRecord(
+                            store.get(Key.pool(spec.name(), pool.name()))
+                                    .map(found -> found.value().epoch())
+                                    .orElse(Epoch.NONE),
+                            store.get(Key.byHand(spec.name(), pool.name()))
+                                    .<Set<String>>map(found -> found.value().names())
+                                    .orElse(Set.of())));
+        }
+        return pools;
+    }
+
     /**
-     * Pools that do not lead to the primary yet: their clients wait for that, and nobody may let
-     * them go on by hand.
+     * The paused databases that pgbaton itself has no reason to pause. It pauses a pool until the
+     * pool routes to the current primary, and while that primary is suspected; an operator must not
+     * resume those.
      */
-    private Set<String> behind(Store store) {
-        Optional<Epoch> sealed =
-                store.get(Key.topology(spec.name())).map(found -> found.value().epoch());
-        return spec.pools().stream()
-                .map(ClusterSpec.Pool::name)
-                .filter(
-                        pool ->
-                                !store.get(Key.pool(spec.name(), pool))
-                                        .map(found -> found.value().epoch())
-                                        .equals(sealed))
-                .collect(Collectors.toUnmodifiableSet());
+    private List<String> pausedByOthers(
+            String pool, List<String> paused, Topology topology, boolean suspected) {
+        PoolRecord known = registered.pools().get(pool);
+        if (known == null || !known.applied().equals(topology.epoch())) {
+            return List.of();
+        }
+        return suspected ? paused.stream().filter(known.byHand()::contains).toList() : paused;
     }
 
     /** A configurator of an earlier release does not register, and is not missed. */
@@ -141,8 +162,12 @@ final class PartsWatch {
                 .toList();
     }
 
-    /** As it is known now; never waits. */
-    Parts now() {
+    /**
+     * As it is known now; never waits.
+     *
+     * @param suspected whether the primary is suspected, so that the pools are asked to pause
+     */
+    Parts now(Topology topology, boolean suspected) {
         refresh();
         Store.StoreHealth health = decider.store().health();
         Map<String, String> down = new HashMap<>();
@@ -158,9 +183,10 @@ final class PartsWatch {
                             if (sight.shut() != null) {
                                 shut.put(pool, sight.shut());
                             }
-                            boolean led = !registered.poolsBehind().contains(pool);
-                            if (!sight.paused().isEmpty() && led) {
-                                paused.put(pool, sight.paused());
+                            List<String> held =
+                                    pausedByOthers(pool, sight.paused(), topology, suspected);
+                            if (!held.isEmpty()) {
+                                paused.put(pool, held);
                             }
                         });
         return new Parts(

@@ -64,7 +64,8 @@ public final class PoolsBehind {
                         .orElse(null);
         Alert alert = new Alert(context, pool, ALERT, Alert.PAGE);
         boolean led = applied != null && applied.epoch().compareTo(topology.epoch()) >= 0;
-        Duration behind = since.lasts(pool, led ? null : false);
+        // Each epoch is timed separately: a pool is behind for a moment after every role change.
+        Duration behind = since.lasts(pool, led ? null : topology.epoch());
         if (led) {
             alert.clear();
         } else if (behind.compareTo(PATIENCE) >= 0) {

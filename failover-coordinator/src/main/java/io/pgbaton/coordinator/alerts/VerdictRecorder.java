@@ -9,6 +9,7 @@ import io.pgbaton.coordinator.domain.Verdict;
 import io.pgbaton.coordinator.journal.JournalBook;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -47,7 +48,8 @@ final class VerdictRecorder {
     void update(Topology topology, Judgement judgement) {
         Verdict verdict = judgement.verdict();
         String judged = verdict.label();
-        boolean lasts = since.lasts(this, judged).compareTo(LASTING) >= 0;
+        boolean lasts =
+                since.lasts(this, List.of(topology.epoch(), judged)).compareTo(LASTING) >= 0;
         boolean two = verdict instanceof Verdict.SplitBrain || verdict instanceof Verdict.Zombie;
         Optional<StandingVerdict> known = book.notices().verdict();
         boolean same =

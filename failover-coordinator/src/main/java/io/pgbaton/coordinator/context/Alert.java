@@ -15,6 +15,7 @@ import io.pgbaton.events.AlertResolved;
 public record Alert(RecoveryContext context, String subject, String name, String page) {
 
     public static final String PAGE = "refusals.md";
+    public static final String BACKUPS_PAGE = "backups.md";
 
     /** About the cluster itself. */
     public static Alert ofCluster(RecoveryContext context, String name) {
@@ -23,7 +24,7 @@ public record Alert(RecoveryContext context, String subject, String name, String
 
     /** About the cluster's backups. */
     public static Alert ofBackups(RecoveryContext context, String name) {
-        return new Alert(context, context.spec().name(), name, "backups.md");
+        return new Alert(context, context.spec().name(), name, BACKUPS_PAGE);
     }
 
     public static Alert ofNode(RecoveryContext context, String node, String name) {

@@ -80,7 +80,7 @@ final class PatroniMaintenance {
     private void degraded(Topology topology, PatroniState patroni) {
         Alert degraded = Alert.ofCluster(context, "degraded");
         boolean alone = patroni.synchronous() && !patroni.strict() && patroni.sync().isEmpty();
-        Duration lasts = since.lasts(this, alone ? true : null);
+        Duration lasts = since.lasts(this, alone ? topology.epoch() : null);
         if (!alone) {
             degraded.clear();
         } else if (lasts.compareTo(PATIENCE) >= 0) {

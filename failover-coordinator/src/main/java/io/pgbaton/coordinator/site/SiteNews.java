@@ -42,6 +42,10 @@ final class SiteNews {
     private static final Set<String> OF_A_FOLLOWER =
             Set.of(SILENT, LAGS, BOTH, LOST, OwnRestarts.ALERT, "not-ready");
 
+    /** The coordinator's own alerts about backups, which it checks only at the active site. */
+    private static final Set<String> OF_BACKUPS =
+            Set.of("archive-not-granted", "no-backup-scheduler");
+
     private final SiteContext site;
     private final Since since = new Since(System::nanoTime);
     private final Since told = new Since(TellingPace.of(System::nanoTime));
@@ -94,7 +98,7 @@ final class SiteNews {
         for (Store.RawEntry entry : store.list(Key.alertsPrefix(site.spec().name())).entries()) {
             StandingAlert alert = store.read(entry, StandingAlert.class).value();
             // The backup-scheduler keeps its own.
-            if (alert.runbook().startsWith(Alert.PAGE)
+            if ((alert.runbook().startsWith(Alert.PAGE) || OF_BACKUPS.contains(alert.alert()))
                     && !OF_A_FOLLOWER.contains(alert.alert())
                     && !FollowerWatch.looksAfter(alert.alert())) {
                 Alert.ofNode(site.recovery(), alert.subject(), alert.alert()).clear();

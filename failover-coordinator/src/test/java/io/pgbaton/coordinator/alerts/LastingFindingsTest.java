@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.domain.finding.Finding;
@@ -16,9 +17,11 @@ import org.junit.jupiter.api.Test;
 class LastingFindingsTest {
 
     private static final Finding GONE = new Finding(Kind.STANDBY_MISSING, "pg2", false, "gone");
+    private static final Finding PAUSED = new Finding(Kind.POOL_PAUSED, "rw", true, "paused");
     private static final int PATIENCE = (int) Kind.STANDBY_MISSING.patience().toSeconds();
 
     private final DeciderFixture fixture = new DeciderFixture("");
+    private Epoch epoch = new Epoch(4);
     private long nanos;
 
     @Test
@@ -90,13 +93,48 @@ class LastingFindingsTest {
                         new AlertResolved("orders", "pg2", "standby-missing", DeciderFixture.NOW));
     }
 
+    /** Nothing is checked while Patroni waits for its leader key to expire. */
+    @Test
+    void shouldNotCountTheTimeInWhichNothingWasChecked() {
+        // Given
+        LastingFindings lasting = new LastingFindings(fixture.store, fixture.context, () -> nanos);
+        lookFor(lasting, 0, PAUSED);
+
+        // When
+        nanos += Duration.ofSeconds(20).toNanos();
+        lookFor(lasting, 2, PAUSED);
+
+        // Then
+        assertThat(fixture.told).isEmpty();
+
+        // When
+        lookFor(lasting, 15, PAUSED);
+
+        // Then
+        assertThat(fixture.told).isNotEmpty();
+    }
+
+    @Test
+    void shouldTimeAFindingFromZeroInANewEpoch() {
+        // Given
+        LastingFindings lasting = new LastingFindings(fixture.store, fixture.context, () -> nanos);
+        lookFor(lasting, PATIENCE - 2, GONE);
+
+        // When
+        epoch = epoch.next();
+        lookFor(lasting, PATIENCE - 2, GONE);
+
+        // Then
+        assertThat(fixture.told).isEmpty();
+    }
+
     private LastingFindings lasting() {
         return new LastingFindings(fixture.store, fixture.alerting(), () -> nanos);
     }
 
     private void lookFor(LastingFindings lasting, int seconds, Finding... found) {
         for (int second = 0; second <= seconds; second++) {
-            lasting.look(List.of(found));
+            lasting.look(epoch, List.of(found));
             nanos += Duration.ofSeconds(1).toNanos();
         }
     }

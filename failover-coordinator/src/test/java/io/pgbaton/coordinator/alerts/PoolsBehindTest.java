@@ -70,6 +70,22 @@ class PoolsBehindTest {
     }
 
     @Test
+    void shouldNotAddUpTheMomentsAfterTwoRoleChanges() {
+        // Given
+        PoolsBehind watch = watch(fixture.context);
+        applied(3);
+        lookFor(watch, 0);
+        applied(4);
+
+        // When
+        nanos += Duration.ofSeconds(20).toNanos();
+        watch.look(fixture.topology("pg2", 5));
+
+        // Then
+        assertThat(fixture.told).isEmpty();
+    }
+
+    @Test
     void shouldEndTheAlertWhenThePoolFollows() {
         // Given
         PoolsBehind watch = watch(fixture.alerting());

@@ -136,10 +136,14 @@ public final class DeciderFixture {
     }
 
     public Topology topology(String primary) {
+        return topology(primary, 4);
+    }
+
+    public Topology topology(String primary, long epoch) {
         TreeSet<String> voters = new TreeSet<>(List.of("pg1", "pg2", "pg3"));
         voters.remove(primary);
-        DurabilityRule rule = new DurabilityRule(new Epoch(4), primary, voters, 1);
-        return new Topology(new Epoch(4), primary, rule, null, 2, NOW, "adopted");
+        DurabilityRule rule = new DurabilityRule(new Epoch(epoch), primary, voters, 1);
+        return new Topology(new Epoch(epoch), primary, rule, null, 2, NOW, "adopted");
     }
 
     public void answers(String node, NodeState state) {

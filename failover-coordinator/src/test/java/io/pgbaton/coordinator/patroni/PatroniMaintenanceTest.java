@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.coordinator.alerts.PoolsBehind;
+import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Test;
 class PatroniMaintenanceTest {
 
     private final DeciderFixture fixture = new DeciderFixture("");
+    private final RecoveryContext context = fixture.patroni();
+    private long epoch = 4;
     private long nanos;
     private final PatroniMaintenance maintenance = maintenance();
 
@@ -52,6 +55,24 @@ class PatroniMaintenanceTest {
         assertThat(fixture.told.getLast()).isInstanceOf(AlertResolved.class);
     }
 
+    /** Patroni has no synchronous standby for a moment after each role change. */
+    @Test
+    void shouldNotAddUpTheMomentsAfterTwoRoleChanges() {
+        // Given
+        config("{\"synchronous_mode\":true}");
+        keep();
+
+        // When
+        nanos += PatroniMaintenance.PATIENCE.toNanos();
+        epoch++;
+        keep();
+        Alert.ofCluster(context, "later").open("warning", "alerts are stored in order");
+
+        // Then
+        await().until(() -> !fixture.told.isEmpty());
+        assertThat(((AlertOpened) fixture.told.getFirst()).alert()).isEqualTo("later");
+    }
+
     /** Then writes wait, and no commit is on the primary only. */
     @Test
     void shouldLeaveItToNoWritesWhereCommitsWaitForAStandby() {
@@ -82,7 +103,7 @@ class PatroniMaintenanceTest {
                         Objects.requireNonNull(ClusterFiles.patroni("").patroni()),
                         () -> {})) {
             maintenance.keep(
-                    fixture.topology("pg1"),
+                    fixture.topology("pg1", epoch),
                     feed.now().orElseThrow(),
                     new Evidence(Map.of()),
                     Optional.empty());
@@ -90,7 +111,6 @@ class PatroniMaintenanceTest {
     }
 
     private PatroniMaintenance maintenance() {
-        RecoveryContext context = fixture.patroni();
         return new PatroniMaintenance(
                 context,
                 fixture.book,

@@ -170,6 +170,8 @@ class PatroniIT {
 
         // Then
         assertThat(killed.good() && killed.moved()).as("%s", killed).isTrue();
+        assertThat(LabAdoption.cli(lab, "status"))
+                .doesNotContain("pool-paused", "pool-not-following");
         for (PostgresServer node : lab.nodes()) {
             if (!node.name().equals(killed.oldPrimary())) {
                 assertThat(settingsOfOurs(node)).as(node.name()).isZero();

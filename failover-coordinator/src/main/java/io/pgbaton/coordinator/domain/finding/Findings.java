@@ -9,6 +9,7 @@ import io.pgbaton.coordinator.domain.finding.Finding.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** All that is not as it was declared, while no recovery is under way. */
 public final class Findings {
@@ -90,13 +91,7 @@ public final class Findings {
                         (pool, databases) ->
                                 found.add(
                                         Finding.critical(
-                                                Kind.POOL_PAUSED,
-                                                pool,
-                                                "the clients of %s wait, since pool %s is paused by hand: run RESUME %s in its console"
-                                                        .formatted(
-                                                                String.join(", ", databases),
-                                                                pool,
-                                                                databases.getFirst()))));
+                                                Kind.POOL_PAUSED, pool, paused(pool, databases))));
         for (String pool : parts.poolsUnled()) {
             found.add(
                     Finding.critical(
@@ -130,6 +125,16 @@ public final class Findings {
         }
         found.addAll(storeMembers(parts));
         return found;
+    }
+
+    private static String paused(String pool, List<String> databases) {
+        return "pool %s is paused although no failover or switchover is in progress, so the clients of %s wait: run %s in its console"
+                .formatted(
+                        pool,
+                        String.join(", ", databases),
+                        databases.stream()
+                                .map("RESUME "::concat)
+                                .collect(Collectors.joining(" and ")));
     }
 
     private static List<Finding> storeMembers(Parts parts) {

@@ -1,0 +1,63 @@
+package io.pgbaton.coordinator.alerts;
+
+import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.coordinator.adapter.StoreRollback;
+import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.util.List;
+import org.jboss.logging.Logger;
+
+/**
+ * Resolves the alerts that the check which raised them will never resolve, because it no longer
+ * applies: the node or the backup section was removed from the cluster file, or the node has become
+ * the primary. One instance serves one version of the cluster file. Used by one thread.
+ */
+final class ObsoleteAlerts {
+
+    private static final Logger LOG = Logger.getLogger(ObsoleteAlerts.class);
+
+    /** Their checks resolve these alerts when the node is seen running as a standby. */
+    private static final List<String> OF_STANDBYS = List.of("stray-primary", "restart-needed");
+
+    private final Store store;
+    private final RecoveryContext context;
+    private boolean compared;
+
+    ObsoleteAlerts(Store store, RecoveryContext context) {
+        this.store = store;
+        this.context = context;
+    }
+
+    /** To be called while an epoch is sealed and no recovery or restore is in progress. */
+    void clear(Topology topology) {
+        // The store knows the cluster again.
+        Alert.ofCluster(context, StoreRollback.LOST).clear();
+        OF_STANDBYS.forEach(name -> Alert.ofNode(context, topology.primary(), name).clear());
+        if (!compared) {
+            compareWithClusterFile();
+        }
+    }
+
+    private void compareWithClusterFile() {
+        try {
+            store.list(Key.alertsPrefix(context.spec().name())).entries().stream()
+                    .map(entry -> store.read(entry, StandingAlert.class).value())
+                    .filter(this::isAboutSomethingRemoved)
+                    .forEach(alert -> context.events().clearAlert(alert.subject(), alert.alert()));
+            compared = true;
+        } catch (StoreUnavailable e) {
+            LOG.debugf("cannot read the stored alerts cause=%s", e.getMessage());
+        }
+    }
+
+    private boolean isAboutSomethingRemoved(StandingAlert alert) {
+        if (OF_STANDBYS.contains(alert.alert())) {
+            return context.spec().node(alert.subject()).isEmpty();
+        }
+        return context.spec().backup() == null && alert.runbook().startsWith(Alert.BACKUPS_PAGE);
+    }
+}
