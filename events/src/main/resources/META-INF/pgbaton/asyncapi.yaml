@@ -261,6 +261,7 @@ components:
               ownOnly: true
               ageMillis: 4000
               detail: a detail
+            queryWaitMillis: 120000
     io.pgbaton.topology.changed:
       name: io.pgbaton.topology.changed
       title: TopologyChanged

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param remarks what of it is set so that pgbaton cannot lead it, or only by halves; null: nothing
  * @param logins how those fare who want a new connection through it to a server; null where that is
  *     not known
+ * @param queryWaitMillis how long the pool lets a client queue before it disconnects it
+ *     (PgBouncer's {@code query_wait_timeout}); 0: no limit; null: unknown
  */
 public record PoolObserved(
         String cluster,
@@ -30,8 +32,39 @@ public record PoolObserved(
         @Nullable String version,
         @Nullable String detail,
         @Nullable List<String> remarks,
-        @Nullable Logins logins)
+        @Nullable Logins logins,
+        @Nullable Long queryWaitMillis)
         implements Event {
+
+    /** Without the pool's limit on queueing. */
+    public PoolObserved(
+            String cluster,
+            String vantage,
+            String pool,
+            Instant at,
+            boolean reachable,
+            List<String> paused,
+            Map<String, String> targets,
+            List<String> serverAddresses,
+            @Nullable String version,
+            @Nullable String detail,
+            @Nullable List<String> remarks,
+            @Nullable Logins logins) {
+        this(
+                cluster,
+                vantage,
+                pool,
+                at,
+                reachable,
+                paused,
+                targets,
+                serverAddresses,
+                version,
+                detail,
+                remarks,
+                logins,
+                null);
+    }
 
     /** Without a word about new connections. */
     public PoolObserved(
@@ -101,7 +134,8 @@ public record PoolObserved(
                 version,
                 detail,
                 others,
-                logins);
+                logins,
+                queryWaitMillis);
     }
 
     /** This observation, with how new connections through the pool fare. */
@@ -118,7 +152,8 @@ public record PoolObserved(
                 version,
                 detail,
                 remarks,
-                tried);
+                tried,
+                queryWaitMillis);
     }
 
     /**

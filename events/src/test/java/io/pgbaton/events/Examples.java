@@ -45,7 +45,8 @@ final class Examples {
                             "PgBouncer 1.24.1",
                             "a detail",
                             List.of("bills is disabled"),
-                            new PoolObserved.Logins(ProbeOutcome.REJECTED, true, 4000, "a detail"));
+                            new PoolObserved.Logins(ProbeOutcome.REJECTED, true, 4000, "a detail"),
+                            120_000L);
             case TOPOLOGY_CHANGED ->
                     new TopologyChanged(
                             C, 2, "pg2", 2, List.of("pg1", "pg3"), 1, false, T0, "failover");

@@ -46,7 +46,6 @@ public final class PgBouncerObserver implements PoolObserver {
     private final Addresses addresses = new Addresses();
     private @Nullable Session session;
     private @Nullable String version;
-    private boolean shared;
 
     /**
      * Does not dial yet.
@@ -99,7 +98,8 @@ public final class PgBouncerObserver implements PoolObserver {
         TreeSet<String> paused = new TreeSet<>();
         Map<String, String> targets = new TreeMap<>();
         List<String> remarks = new ArrayList<>();
-        if (shared) {
+        Map<String, String> settings = settings(console.query("SHOW CONFIG", timeout));
+        if (shared(settings)) {
             remarks.add(
                     "other processes answer at its address, too, and are not led; give each one more"
                             + " in listen_addr, and declare it as a pool");
@@ -138,7 +138,8 @@ public final class PgBouncerObserver implements PoolObserver {
                 version,
                 null,
                 remarks.isEmpty() ? null : remarks,
-                paused.isEmpty() ? waiting(console, full) : null);
+                paused.isEmpty() ? waiting(console, full) : null,
+                queryWaitMillis(settings));
     }
 
     /**
@@ -239,21 +240,34 @@ public final class PgBouncerObserver implements PoolObserver {
         Session fresh = dialer.connect(admin, login, timeout);
         session = fresh;
         version = fresh.query("SHOW VERSION", timeout).single();
-        shared = shared(fresh.query("SHOW CONFIG", timeout));
         return fresh;
     }
 
-    /**
-     * Whether it is one of several processes that answer at the same address and no other: whoever
-     * dials reaches any of them.
-     */
-    private static boolean shared(Rows config) {
+    private static Map<String, String> settings(Rows config) {
         Map<String, String> settings = new HashMap<>();
         for (int row = 0; row < config.size(); row++) {
             settings.put(
                     String.valueOf(config.get(row, "key")),
                     String.valueOf(config.get(row, "value")));
         }
+        return settings;
+    }
+
+    /** The console shows the setting in seconds, with a fraction if it has one. */
+    private static @Nullable Long queryWaitMillis(Map<String, String> settings) {
+        try {
+            return Math.round(
+                    1000 * Double.parseDouble(settings.getOrDefault("query_wait_timeout", "")));
+        } catch (NumberFormatException e) {
+            return null;
+        }
+    }
+
+    /**
+     * Whether it is one of several processes that answer at the same address and no other: whoever
+     * dials reaches any of them.
+     */
+    private static boolean shared(Map<String, String> settings) {
         return "1".equals(settings.get("so_reuseport"))
                 && !"0".equals(settings.getOrDefault("peer_id", "0"))
                 && !settings.getOrDefault("listen_addr", "").contains(",");

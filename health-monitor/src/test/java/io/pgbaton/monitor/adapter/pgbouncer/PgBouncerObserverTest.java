@@ -109,6 +109,11 @@ class PgBouncerObserverTest {
         assertThat(logins != null && logins.outcome() == ProbeOutcome.ANSWERED).isEqualTo(full);
     }
 
+    @Test
+    void shouldReportHowLongClientsMayQueue() {
+        assertThat(observer("10.0.0.21").look("c", "a").queryWaitMillis()).isEqualTo(7500);
+    }
+
     private static PgBouncerObserver observer(String host) {
         return observer(host, new Console(0, "*"));
     }
@@ -152,6 +157,7 @@ class PgBouncerObserverTest {
                         rows(
                                 "key value",
                                 "so_reuseport 1",
+                                "query_wait_timeout 7.5",
                                 "peer_id " + peer,
                                 "listen_addr " + addresses);
                 case "SHOW STATE" -> rows("key value", "active yes", "paused no");
