@@ -254,6 +254,10 @@ final class ModelServer {
                         return Reply.one("");
                     });
         }
+        if (sql.contains("as delays")) {
+            // The model has no delay, and no operator who pauses replay.
+            return look(s -> Reply.row("paused,delays", s.state().pauseAsked ? "t" : "f", "f"));
+        }
         if (sql.contains("as receivers")) {
             return waits(Patience.FAILS, ModelServer::handshake);
         }
