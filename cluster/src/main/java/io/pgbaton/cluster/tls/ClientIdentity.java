@@ -22,25 +22,27 @@ final class ClientIdentity extends X509ExtendedKeyManager {
 
     private final Path certificate;
     private final Path key;
+    private final @Nullable String passphrase;
     private volatile Pair pair;
 
     private record Pair(X509Certificate[] chain, PrivateKey key) {}
 
-    ClientIdentity(Path certificate, Path key) {
+    ClientIdentity(Path certificate, Path key, @Nullable String passphrase) {
+        this.passphrase = passphrase;
         this.certificate = certificate;
         this.key = key;
-        this.pair = read(certificate, key);
+        this.pair = read(certificate, key, passphrase);
     }
 
-    private static Pair read(Path certificate, Path key) {
+    private static Pair read(Path certificate, Path key, @Nullable String passphrase) {
         return new Pair(
                 PemFile.certificates(certificate).toArray(X509Certificate[]::new),
-                PemFile.key(key));
+                PemFile.key(key, passphrase));
     }
 
     private @Nullable String choose(String[] keyTypes) {
         try {
-            pair = read(certificate, key);
+            pair = read(certificate, key, passphrase);
         } catch (UnusablePem e) {
             LOG.warnf(
                     "certificate not replaced, the one before it is used reason=%s",

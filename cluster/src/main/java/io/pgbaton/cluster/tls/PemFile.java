@@ -9,25 +9,23 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.KeyFactory;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
+import java.security.cert.CRLException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Reads PEM files. */
 final class PemFile {
 
-    private static final Pattern KEY =
-            Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END PRIVATE KEY-----");
-    private static final Pattern OTHER_KEY = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----");
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
     private PemFile() {}
 
@@ -40,7 +38,8 @@ final class PemFile {
         try {
             List<X509Certificate> found =
                     CertificateFactory.getInstance("X.509")
-                            .generateCertificates(new ByteArrayInputStream(read(file)))
+                            .generateCertificates(
+                                    new ByteArrayInputStream(certificatesOnly(read(file))))
                             .stream()
                             .map(X509Certificate.class::cast)
                             .toList();
@@ -59,32 +58,46 @@ final class PemFile {
      * @throws UnusablePem when it cannot be read or holds none
      */
     static PrivateKey key(Path file) {
-        String text = new String(read(file), StandardCharsets.US_ASCII);
-        Matcher key = KEY.matcher(text);
-        if (!key.find()) {
-            throw new UnusablePem(
-                    file,
-                    OTHER_KEY.matcher(text).find()
-                            ? "holds a key that is encrypted or not in PKCS#8; convert it:"
-                                    + " openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW"
-                            : "holds no private key");
-        }
-        PKCS8EncodedKeySpec bytes;
+        return key(file, null);
+    }
+
+    /** The same for a key that may be encrypted; the passphrase is null if none was given. */
+    static PrivateKey key(Path file, @Nullable String passphrase) {
+        return PrivateKeys.decode(file, read(file), passphrase);
+    }
+
+    /**
+     * All certificate revocation lists of a file.
+     *
+     * @throws UnusablePem when it cannot be read or holds none
+     */
+    static List<X509CRL> revocationLists(Path file) {
         try {
-            bytes = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(key.group(1)));
-        } catch (IllegalArgumentException e) {
-            throw new UnusablePem(file, "holds a key that is damaged");
-        }
-        for (String algorithm : List.of("RSA", "EC", "EdDSA")) {
-            try {
-                return KeyFactory.getInstance(algorithm).generatePrivate(bytes);
-            } catch (InvalidKeySpecException e) {
-                // It is one of another kind.
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("this Java knows no keys of " + algorithm, e);
+            List<X509CRL> found =
+                    CertificateFactory.getInstance("X.509")
+                            .generateCRLs(new ByteArrayInputStream(read(file)))
+                            .stream()
+                            .map(X509CRL.class::cast)
+                            .toList();
+            if (found.isEmpty()) {
+                throw new UnusablePem(file, "holds no certificate revocation list");
             }
+            return found;
+        } catch (CertificateException | CRLException e) {
+            throw new UnusablePem(
+                    file, "holds no certificate revocation list (" + e.getMessage() + ")");
         }
-        throw new UnusablePem(file, "holds a key that is neither RSA, EC nor EdDSA");
+    }
+
+    /** Leaves out a key that is in the same file, which Java would take for a certificate. */
+    private static byte[] certificatesOnly(byte[] content) {
+        String blocks =
+                CERTIFICATE
+                        .matcher(new String(content, StandardCharsets.US_ASCII))
+                        .results()
+                        .map(MatchResult::group)
+                        .collect(Collectors.joining("\n"));
+        return blocks.isEmpty() ? content : blocks.getBytes(StandardCharsets.US_ASCII);
     }
 
     private static byte[] read(Path file) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param authority the certificates that sign the servers'; null: the system's
  * @param certificate this client's, where servers ask for one
- * @param key its private key (PKCS#8), given exactly when the certificate is
+ * @param key its private key, given exactly when the certificate is
  */
 public record TlsFiles(@Nullable Path authority, @Nullable Path certificate, @Nullable Path key) {
 
@@ -42,7 +42,14 @@ public record TlsFiles(@Nullable Path authority, @Nullable Path certificate, @Nu
      * @throws UnusablePem when its files cannot be used now
      */
     public @Nullable X509ExtendedKeyManager identity() {
-        return certificate == null || key == null ? null : new ClientIdentity(certificate, key);
+        return identity(null);
+    }
+
+    /** The same for a key that may be encrypted; the passphrase is null if none was given. */
+    public @Nullable X509ExtendedKeyManager identity(@Nullable String passphrase) {
+        return certificate == null || key == null
+                ? null
+                : new ClientIdentity(certificate, key, passphrase);
     }
 
     /**

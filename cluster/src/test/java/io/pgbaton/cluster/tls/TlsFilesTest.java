@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,15 +71,41 @@ class TlsFilesTest {
     }
 
     @Test
-    void shouldSayHowToConvertAnOldKey() throws IOException {
+    void shouldSayHowToConvertAKeyWithTraditionalEncryption() throws IOException {
         Path key =
                 Files.writeString(
                         folder.resolve("old.key"),
-                        "-----BEGIN RSA PRIVATE KEY-----\nMII=\n-----END RSA PRIVATE KEY-----\n");
+                        "-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nMII=\n-----END RSA PRIVATE KEY-----\n");
 
         assertThatExceptionOfType(UnusablePem.class)
                 .isThrownBy(() -> PemFile.key(key))
                 .withMessageContaining("openssl pkcs8 -topk8 -nocrypt");
+    }
+
+    @Test
+    void shouldReadAKeyAndItsCertificateFromOneFile() throws Exception {
+        // Given
+        NewCertificate own = new NewCertificate(folder, "own");
+        Path both =
+                Files.writeString(
+                        folder.resolve("both.pem"),
+                        Files.readString(own.key()) + Files.readString(own.certificate()));
+
+        // When, Then
+        assertThat(ServerPair.read(both, both).chain()).hasSize(1);
+    }
+
+    @Test
+    void shouldRefuseEveryTruncationOfAKey() throws Exception {
+        // Given
+        byte[] whole = PemFile.key(new NewCertificate(folder, "own").key()).getEncoded();
+
+        // When, Then
+        for (int length = 0; length < whole.length; length++) {
+            byte[] part = Arrays.copyOf(whole, length);
+            assertThatExceptionOfType(UnusablePem.class)
+                    .isThrownBy(() -> PrivateKeys.decode(folder, part, null));
+        }
     }
 
     @Test
