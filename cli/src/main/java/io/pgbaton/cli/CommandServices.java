@@ -55,7 +55,7 @@ public interface CommandServices {
     /** How the side of a major upgrade that does not serve keeps up. */
     SideLook sides(ClusterSpec serving, MajorUpgrade order);
 
-    /** Does something with what connects to PostgreSQL and to pools, which ends afterwards. */
+    /** Does something with a dialer for the logins of a user's connection string. */
     <T> T withDialer(Function<NodeDialer, T> work);
 
     /** The variables of this process. */

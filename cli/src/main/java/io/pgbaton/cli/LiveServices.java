@@ -11,6 +11,7 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.connect.etcd.EtcdTimings;
 import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.connect.postgres.LibpqDialer;
 import io.pgbaton.operations.apply.AdoptionPreview;
 import io.pgbaton.operations.check.ClusterCheck;
 import io.pgbaton.operations.status.MonitorClient;
@@ -72,7 +73,7 @@ final class LiveServices implements CommandServices {
 
     @Override
     public ClusterCheck.Outcome check(ClusterCheck.Request request) {
-        return NodeQuestions.check(request, clock().instant());
+        return ClusterCheck.run(new LibpqDialer(), request, clock().instant());
     }
 
     @Override
@@ -91,7 +92,7 @@ final class LiveServices implements CommandServices {
 
     @Override
     public <T> T withDialer(Function<NodeDialer, T> work) {
-        return NodeQuestions.ask(work);
+        return work.apply(new LibpqDialer());
     }
 
     @Override

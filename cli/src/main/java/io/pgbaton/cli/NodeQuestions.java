@@ -11,12 +11,10 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.postgres.PgDialer;
 import io.pgbaton.operations.adoption.AdoptionPlan;
 import io.pgbaton.operations.apply.NodeSurvey;
-import io.pgbaton.operations.check.ClusterCheck;
 import io.pgbaton.operations.upgrade.SideLook;
 import io.pgbaton.operations.upgrade.UpgradeSurvey;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +36,6 @@ public final class NodeQuestions {
      */
     static AdoptionPlan adoption(ClusterSpec spec, @Nullable Epoch lost) {
         return ask(dialer -> new NodeSurvey(dialer).plan(spec, lost));
-    }
-
-    /** What a failover would be like, asked with a person's own role. */
-    static ClusterCheck.Outcome check(ClusterCheck.Request request, Instant now) {
-        return ask(dialer -> ClusterCheck.run(dialer, request, now));
     }
 
     /** What they lack to archive. */
@@ -103,7 +96,7 @@ public final class NodeQuestions {
                 });
     }
 
-    static <T> T ask(Function<NodeDialer, T> question) {
+    private static <T> T ask(Function<NodeDialer, T> question) {
         Vertx vertx = Vertx.vertx();
         try {
             return question.apply(new PgDialer(vertx));

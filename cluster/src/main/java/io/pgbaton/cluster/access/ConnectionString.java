@@ -1,114 +1,163 @@
 package io.pgbaton.cluster.access;
 
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
- * Where and as whom to log in, as people say it to psql: by keywords or a URI, and by the variables
- * of libpq for what these leave out. Hosts alone, {@code db1,db2:5433}, will do too. {@code
- * connect.node.TypedLogin} logs in by it.
+ * Where and as whom to log in, resolved as libpq does it: the given parameters first, then those of
+ * the service, then the environment. {@code connect.node.TypedLogin} logs in with the result.
  *
- * @param servers one at least; each is named by its host, and by its port too if that tells it
- *     apart
- * @param keywords those that have a value
+ * @param servers at least one; the host of each is the address to connect to: its {@code hostaddr},
+ *     its name, or a socket directory
+ * @param hostNames the {@code host} of each server that also has a {@code hostaddr}
+ * @param keywords the parameters that have a value
+ * @param home the directory of the user's password file and certificates
  */
-public record ConnectionString(List<NodeAddress> servers, Map<String, String> keywords) {
+public record ConnectionString(
+        List<NodeAddress> servers,
+        Map<NodeAddress, String> hostNames,
+        Map<String, String> keywords,
+        Path home) {
 
-    /** Where none is said. */
+    /** PostgreSQL's default port. */
     public static final int USUAL_PORT = 5432;
-
-    /** The keywords that are followed, each with its variable. */
-    private static final Map<String, String> FOLLOWED =
-            Map.ofEntries(
-                    Map.entry("host", "PGHOST"),
-                    Map.entry("port", "PGPORT"),
-                    Map.entry("user", "PGUSER"),
-                    Map.entry("dbname", "PGDATABASE"),
-                    Map.entry("password", "PGPASSWORD"),
-                    Map.entry("passfile", "PGPASSFILE"),
-                    Map.entry("sslmode", "PGSSLMODE"),
-                    Map.entry("sslrootcert", "PGSSLROOTCERT"),
-                    Map.entry("sslcert", "PGSSLCERT"),
-                    Map.entry("sslkey", "PGSSLKEY"),
-                    Map.entry("connect_timeout", "PGCONNECT_TIMEOUT"),
-                    Map.entry("target_session_attrs", "PGTARGETSESSIONATTRS"));
-
-    /** Those that change neither whom one reaches nor how safely. */
-    private static final Pattern WITHOUT_EFFECT =
-            Pattern.compile(
-                    "((fallback_)?application_name|keepalives\\w*|tcp_user_timeout|client_encoding"
-                            + "|load_balance_hosts|sslcompression|sslsni)=.*"
-                            + "|(gssencmode|channel_binding)=(disable|prefer)");
 
     public ConnectionString {
         servers = List.copyOf(servers);
+        hostNames = Map.copyOf(hostNames);
         keywords = Map.copyOf(keywords);
     }
 
     /**
-     * Reads it.
+     * Reads keywords, a URI, or only a list of hosts such as {@code db1,db2:5433}.
      *
      * @throws IllegalArgumentException with what is wrong and what to do, and never a password
      */
     public static ConnectionString parse(String text, Map<String, String> environment) {
-        boolean hostsAlone = !text.contains("=") && !text.contains("://");
-        Map<String, String> keywords =
-                new HashMap<>(hostsAlone ? Map.of("host", text.strip()) : Keywords.of(text));
+        return of(
+                Keywords.isConnectionString(text) || text.isBlank()
+                        ? Keywords.of(text)
+                        : Map.of("host", text.strip()),
+                environment);
+    }
+
+    /**
+     * Completes the given parameters. An empty value selects the built-in default.
+     *
+     * @throws IllegalArgumentException as {@link #parse} does
+     */
+    public static ConnectionString of(Map<String, String> given, Map<String, String> environment) {
+        Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
+        Map<String, String> keywords = LibpqKeywords.checked(given);
+        // An unset shell variable in a script must neither hide PGPASSWORD nor weaken PGSSLMODE.
+        keywords.entrySet()
+                .removeIf(entry -> entry.getValue().isEmpty() && !namesServer(entry.getKey()));
+        String service = keywords.getOrDefault("service", environment.get("PGSERVICE"));
+        if (service != null && !service.isEmpty()) {
+            ServiceFile.read(
+                            service,
+                            keywords.getOrDefault(
+                                    "servicefile", environment.getOrDefault("PGSERVICEFILE", "")),
+                            environment.getOrDefault("PGSYSCONFDIR", ""),
+                            home)
+                    .forEach(
+                            (keyword, value) -> {
+                                if (!value.isEmpty() || namesServer(keyword)) {
+                                    keywords.putIfAbsent(keyword, value);
+                                }
+                            });
+        }
+        LibpqKeywords.addDefaults(keywords, environment);
         keywords.values().removeIf(String::isEmpty);
-        keywords.forEach(ConnectionString::refuseUnfollowed);
-        FOLLOWED.forEach(
-                (keyword, variable) ->
-                        keywords.putIfAbsent(keyword, environment.getOrDefault(variable, "")));
-        keywords.values().removeIf(String::isEmpty);
-        return new ConnectionString(servers(keywords), keywords);
+        return withServers(keywords, home);
     }
 
-    private static void refuseUnfollowed(String keyword, String value) {
-        if (!FOLLOWED.containsKey(keyword)
-                && !WITHOUT_EFFECT.matcher(keyword + "=" + value).matches()) {
-            throw new IllegalArgumentException(
-                    "pgbaton cannot follow the keyword %s; it follows %s"
-                            .formatted(
-                                    keyword, String.join(", ", new TreeSet<>(FOLLOWED.keySet()))));
-        }
+    private static boolean namesServer(String keyword) {
+        return List.of("host", "hostaddr", "port").contains(keyword);
     }
 
-    private static List<NodeAddress> servers(Map<String, String> keywords) {
-        String[] hosts = keywords.getOrDefault("host", "").split(",", -1);
-        String[] ports = keywords.getOrDefault("port", "").split(",", -1);
-        if (ports.length != 1 && ports.length != hosts.length) {
+    private static ConnectionString withServers(Map<String, String> keywords, Path home) {
+        List<String> hosts = list(keywords, "host");
+        List<String> addresses = list(keywords, "hostaddr");
+        List<String> ports = list(keywords, "port");
+        if (!hosts.isEmpty() && !addresses.isEmpty() && hosts.size() != addresses.size()) {
             throw new IllegalArgumentException(
-                    "it has %d ports for %d hosts; write one port, or one for each"
-                            .formatted(ports.length, hosts.length));
+                    "host has %d entries and hostaddr (or PGHOSTADDR) has %d; write one address for each host"
+                            .formatted(hosts.size(), addresses.size()));
         }
-        return IntStream.range(0, hosts.length)
-                .mapToObj(
-                        i ->
-                                server(
-                                        i + 1,
-                                        hosts[i].strip(),
-                                        ports[ports.length == 1 ? 0 : i].strip()))
-                .distinct()
-                .toList();
+        int count = Math.max(1, Math.max(hosts.size(), addresses.size()));
+        if (ports.size() > 1 && ports.size() != count) {
+            throw new IllegalArgumentException(
+                    "there are %d ports for %d hosts; write one port, or one for each"
+                            .formatted(ports.size(), count));
+        }
+        List<NodeAddress> servers = new ArrayList<>();
+        Map<NodeAddress, String> hostNames = new HashMap<>();
+        for (int i = 0; i < count; i++) {
+            String host = entry(hosts, i);
+            String address = entry(addresses, i);
+            int port = port(entry(ports, ports.size() == 1 ? 0 : i));
+            if (address.isEmpty()) {
+                servers.add(server(i + 1, host, port));
+            } else if (host.isEmpty() || UnixSockets.isDirectory(host)) {
+                servers.add(at(numeric(address), port));
+            } else {
+                NodeAddress named = server(i + 1, host, port);
+                servers.add(new NodeAddress(named.node(), numeric(address), named.port()));
+                hostNames.put(servers.getLast(), named.host());
+            }
+        }
+        return new ConnectionString(
+                servers.stream().distinct().toList(), hostNames, keywords, home);
     }
 
-    private static NodeAddress server(int number, String host, String port) {
-        if (host.isEmpty() || host.startsWith("/")) {
-            throw new IllegalArgumentException(
-                    (host.isEmpty()
-                                    ? "a host is missing"
-                                    : "pgbaton does not connect by Unix sockets")
-                            + "; write host=db1,db2, or host=localhost");
+    private static List<String> list(Map<String, String> keywords, String keyword) {
+        String value = keywords.get(keyword);
+        return value == null ? List.of() : List.of(value.split(",", -1));
+    }
+
+    private static String entry(List<String> list, int index) {
+        return list.isEmpty() ? "" : list.get(index).strip();
+    }
+
+    private static int port(String text) {
+        if (text.isEmpty()) {
+            return USUAL_PORT;
         }
-        if (!port.isEmpty()
-                && (!port.matches("[1-9][0-9]{0,4}") || Integer.parseInt(port) > 0xFFFF)) {
+        if (!text.matches("[1-9][0-9]{0,4}") || Integer.parseInt(text) > 0xFFFF) {
             throw new IllegalArgumentException("a port is no number from 1 to 65535; correct it");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private static String numeric(String address) {
+        try {
+            InetAddress parsed = InetAddress.ofLiteral(address);
+            return address.contains(":") && !address.startsWith("[")
+                    ? address
+                    : parsed.getHostAddress();
+        } catch (IllegalArgumentException _) {
+            throw new IllegalArgumentException(
+                    "hostaddr must be a numeric IP address; write host names in host");
+        }
+    }
+
+    private static NodeAddress server(int number, String host, int port) {
+        if (host.isEmpty()) {
+            return at(UnixSockets.defaultDirectory(port), port);
+        }
+        if (UnixSockets.isDirectory(host)) {
+            return at(host, port);
+        }
+        if (host.startsWith("@")) {
+            throw new IllegalArgumentException(
+                    "sockets in the abstract namespace (@) are not supported; use a socket directory or localhost");
         }
         ServerAddress read;
         try {
@@ -119,8 +168,7 @@ public record ConnectionString(List<NodeAddress> servers, Map<String, String> ke
         if (!read.scheme().isEmpty() || read.login() != null || !read.rest().isEmpty()) {
             throw noHost(number);
         }
-        int usual = port.isEmpty() ? USUAL_PORT : Integer.parseInt(port);
-        return at(read.host(), read.port() < 0 ? usual : read.port());
+        return at(read.host(), read.port() < 0 ? port : read.port());
     }
 
     private static IllegalArgumentException noHost(int number) {
@@ -129,13 +177,27 @@ public record ConnectionString(List<NodeAddress> servers, Map<String, String> ke
                         .formatted(number));
     }
 
-    /** A server, named as those of a connection string are. */
+    /** A server, named by its host and a port other than the default, or by its socket. */
     public static NodeAddress at(String host, int port) {
+        if (UnixSockets.isDirectory(host)) {
+            return new NodeAddress(UnixSockets.file(host, port).toString(), host, port);
+        }
         return new NodeAddress(
                 port == USUAL_PORT ? host : ServerAddress.endpoint(host, port), host, port);
     }
 
-    /** What a keyword or its variable says. */
+    /** The name of a server in certificates and in the password file. */
+    public String hostName(NodeAddress server) {
+        return servers.stream()
+                .filter(
+                        named ->
+                                named.host().equals(server.host()) && named.port() == server.port())
+                .flatMap(named -> Optional.ofNullable(hostNames.get(named)).stream())
+                .findFirst()
+                .orElse(server.host());
+    }
+
+    /** The value of a parameter, from whichever source. */
     public Optional<String> value(String keyword) {
         return Optional.ofNullable(keywords.get(keyword));
     }
@@ -144,7 +206,7 @@ public record ConnectionString(List<NodeAddress> servers, Map<String, String> ke
     public ConnectionString with(String keyword, String value) {
         Map<String, String> changed = new HashMap<>(keywords);
         changed.put(keyword, value);
-        return new ConnectionString(servers, changed);
+        return new ConnectionString(servers, hostNames, changed, home);
     }
 
     /** Its servers alone: the rest may be secret. */

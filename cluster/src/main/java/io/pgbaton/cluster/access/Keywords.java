@@ -41,6 +41,11 @@ public final class Keywords {
         return stripped.matches("(?s)(jdbc:)?\\w+://.*") ? ofUri(stripped) : ofPairs(stripped);
     }
 
+    /** Whether a text is meant as one of the two forms, and not as a plain name. */
+    public static boolean isConnectionString(String text) {
+        return text.contains("=") || text.contains("://");
+    }
+
     private static Map<String, String> ofPairs(String text) {
         Map<String, String> found = new LinkedHashMap<>();
         Matcher pair = PAIR.matcher(text);
@@ -79,6 +84,7 @@ public final class Keywords {
         }
         found.put("host", String.join(",", hosts));
         found.put("port", String.join("", ports).isEmpty() ? "" : String.join(",", ports));
+        found.values().removeIf(String::isEmpty);
         for (String pair : Objects.requireNonNullElse(parts.group("more"), "").split("&", -1)) {
             int sign = pair.indexOf('=');
             if (sign > 0) {

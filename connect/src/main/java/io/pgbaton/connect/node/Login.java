@@ -8,17 +8,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param replication whether to speak the replication protocol ({@code replication=database})
  * @param password as a person gave it, empty for none; null: the role's file has it
+ * @param options the further parameters of a user's connection string; null for pgbaton's own roles
  */
 public record Login(
         Role role,
         String database,
         String applicationName,
         boolean replication,
-        @Nullable String password) {
+        @Nullable String password,
+        @Nullable ClientOptions options) {
+
+    /** The SQLSTATE of a login whose password is wrong or missing. */
+    public static final String INVALID_PASSWORD = "28P01";
 
     /** With the password of the role's file. */
     public Login(Role role, String database, String applicationName, boolean replication) {
-        this(role, database, applicationName, replication, null);
+        this(role, database, applicationName, replication, null, null);
     }
 
     /** Of the control role, to look and change nothing: it takes no lock (I11). */
@@ -27,7 +32,7 @@ public record Login(
     }
 
     public Login asReplication() {
-        return new Login(role, database, applicationName, true, password);
+        return new Login(role, database, applicationName, true, password, options);
     }
 
     @Override

@@ -2,20 +2,19 @@ package io.pgbaton.connect.node;
 
 import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.access.UnixSockets;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.cluster.spec.Encryption;
 import io.pgbaton.cluster.spec.PassFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a person's connection string logs in: as libpq does it, with the password that was given, or
- * that of the password file, or none.
+ * The login that a user's connection string describes. As in libpq, the password is the given one,
+ * or that of the password file, or none. {@code connect.postgres.LibpqDialer} connects with it.
  */
 public final class TypedLogin {
 
@@ -25,6 +24,7 @@ public final class TypedLogin {
     private static final Path NO_FILE = Path.of("/dev/null");
 
     private final ConnectionString string;
+    private final ClientOptions options;
     private final ClusterSpec.Role role;
     private final String database;
     private final Path passFile;
@@ -36,58 +36,23 @@ public final class TypedLogin {
      */
     public TypedLogin(ConnectionString string, @Nullable String database) {
         String user = string.value("user").orElse(System.getProperty("user.name"));
-        Path home =
-                Path.of(
-                        Objects.requireNonNullElse(
-                                System.getenv("HOME"), System.getProperty("user.home")));
         this.string = string;
-        this.role =
-                new ClusterSpec.Role(
-                        user, NO_FILE, encryption(string, home.resolve(".postgresql")));
+        this.options = ClientOptions.of(string);
+        this.role = new ClusterSpec.Role(user, NO_FILE, options.tls().encryption());
         this.database = string.value("dbname").orElse(database == null ? user : database);
-        this.passFile = string.value("passfile").map(Path::of).orElse(home.resolve(".pgpass"));
+        this.passFile =
+                string.value("passfile").map(Path::of).orElse(string.home().resolve(".pgpass"));
         this.patience =
                 string.value("connect_timeout").map(TypedLogin::seconds).orElse(USUAL_PATIENCE);
     }
 
     private static Duration seconds(String text) {
-        if (!text.matches("[0-9]{1,4}")) {
+        if (!text.strip().matches("-?[0-9]{1,6}")) {
             throw new IllegalArgumentException(
                     "connect_timeout is no number of seconds; correct it");
         }
-        int seconds = Integer.parseInt(text);
-        return seconds == 0 ? USUAL_PATIENCE : Duration.ofSeconds(seconds);
-    }
-
-    private static Encryption encryption(ConnectionString string, Path folder) {
-        String word = string.value("sslmode").orElse("prefer");
-        Encryption.Mode mode =
-                Arrays.stream(Encryption.Mode.values())
-                        .filter(known -> known.toString().equals(word))
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new IllegalArgumentException(
-                                                "sslmode is none of "
-                                                        + Arrays.toString(Encryption.Mode.values())
-                                                        + "; write one of them"));
-        boolean system = string.value("sslrootcert").filter("system"::equals).isPresent();
-        Path root = system ? null : file(string, "sslrootcert", folder.resolve("root.crt"));
-        Path cert = file(string, "sslcert", folder.resolve("postgresql.crt"));
-        Path key = cert == null ? null : file(string, "sslkey", folder.resolve("postgresql.key"));
-        if (cert != null && key == null) {
-            throw new IllegalArgumentException(
-                    "the key of " + cert + " is missing; name it by sslkey");
-        }
-        if (mode == Encryption.Mode.VERIFY_CA && root == null) {
-            throw new IllegalArgumentException(
-                    "sslmode verify-ca needs an authority of your own; name its file by sslrootcert");
-        }
-        return new Encryption(system ? Encryption.Mode.VERIFY_FULL : mode, root, cert, key);
-    }
-
-    private static @Nullable Path file(ConnectionString string, String keyword, Path usual) {
-        return string.value(keyword).map(Path::of).orElse(Files.exists(usual) ? usual : null);
+        int seconds = Integer.parseInt(text.strip());
+        return seconds <= 0 ? USUAL_PATIENCE : Duration.ofSeconds(seconds);
     }
 
     public ConnectionString string() {
@@ -100,6 +65,11 @@ public final class TypedLogin {
 
     public String database() {
         return database;
+    }
+
+    /** The database that psql would connect to. */
+    public String databaseOfPsql() {
+        return string.value("dbname").orElse(user());
     }
 
     /** How long a login may take: {@code connect_timeout}. */
@@ -119,12 +89,28 @@ public final class TypedLogin {
     public Login at(NodeAddress server, String otherDatabase, String applicationName) {
         String password =
                 string.value("password")
-                        .or(
-                                () ->
-                                        PassFile.password(
-                                                passFile, user(), otherDatabase, List.of(server)))
-                        .or(() -> PassFile.password(passFile, user(), database, string.servers()))
+                        .or(() -> saved(otherDatabase, List.of(server)))
+                        .or(() -> saved(database, string.servers()))
+                        .or(() -> saved(databaseOfPsql(), string.servers()))
                         .orElse("");
-        return new Login(role, otherDatabase, applicationName, false, password);
+        return new Login(
+                role,
+                otherDatabase,
+                applicationName,
+                false,
+                password,
+                options.forHost(string.hostName(server)));
+    }
+
+    private Optional<String> saved(String forDatabase, List<NodeAddress> servers) {
+        return PassFile.password(
+                passFile, user(), forDatabase, servers.stream().flatMap(this::inPassFile).toList());
+    }
+
+    /** The hosts under which the password file may list a server. */
+    private Stream<NodeAddress> inPassFile(NodeAddress server) {
+        String name = string.hostName(server);
+        return (UnixSockets.isDefault(name) ? Stream.of(name, "localhost") : Stream.of(name))
+                .map(host -> ConnectionString.at(host, server.port()));
     }
 }

@@ -27,9 +27,14 @@ public final class Door {
     private final @Nullable String wanted;
 
     /**
-     * @throws IllegalArgumentException where it asks for a server that takes no writes
+     * @throws IllegalArgumentException if it names no host, or asks for a server that takes no
+     *     writes
      */
     public Door(TypedLogin login) {
+        if (login.string().value("host").or(() -> login.string().value("hostaddr")).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "a host is missing; write the one that clients use, as in host=pool");
+        }
         this.login = login;
         this.wanted =
                 switch (login.string().value("target_session_attrs").orElse("any")) {

@@ -1,0 +1,106 @@
+package io.pgbaton.connect.postgres;
+
+import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.access.UnixSockets;
+import io.pgbaton.cluster.spec.Encryption;
+import io.pgbaton.cluster.spec.Hosts;
+import io.pgbaton.connect.node.Addresses;
+import io.pgbaton.connect.node.ClientOptions.Demand;
+import io.pgbaton.connect.node.Login;
+import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.NodeException.Kind;
+import io.pgbaton.connect.node.Session;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import javax.net.ssl.SSLException;
+
+/**
+ * Connects as libpq does, with the login of a user's connection string ({@code
+ * connect.node.TypedLogin}). The services use {@link PgDialer}; decision 0115 explains why there
+ * are two. Thread-safe; calls block.
+ */
+public final class LibpqDialer implements NodeDialer {
+
+    private static final String INVALID_AUTHORIZATION = "28000";
+
+    private final KnownLogins knownLogins = new KnownLogins();
+
+    public LibpqDialer() {
+        SaltedPasswords.remember();
+    }
+
+    /** Tries the host's addresses in order until one answers, each with the whole timeout. */
+    @Override
+    public Session connect(NodeAddress address, Login login, Duration timeout)
+            throws NodeException {
+        if (UnixSockets.isDirectory(address.host())) {
+            SocketAddress socket =
+                    UnixDomainSocketAddress.of(UnixSockets.file(address.host(), address.port()));
+            return new LibpqAttempt(address, login, null).run(socket, Demand.DISABLE, timeout);
+        }
+        List<InetAddress> candidates = new Addresses().within(address.host(), timeout);
+        NodeException failure =
+                new NodeException(
+                        Kind.SILENT, null, address + ": the host name cannot be resolved");
+        for (InetAddress candidate : candidates) {
+            try {
+                return overTcp(
+                        address, new InetSocketAddress(candidate, address.port()), login, timeout);
+            } catch (NodeException e) {
+                if (e.kind() == Kind.REJECTED || e.kind() == Kind.NOT_DIALLED) {
+                    throw e;
+                }
+                failure = e;
+            }
+        }
+        throw failure;
+    }
+
+    /** With {@code allow} and {@code prefer}, a rejected connection is tried the other way. */
+    private Session overTcp(
+            NodeAddress address, SocketAddress target, Login login, Duration timeout)
+            throws NodeException {
+        Encryption.Mode mode = login.role().encryption().mode();
+        Demand tls =
+                switch (mode) {
+                    case DISABLE, ALLOW -> Demand.DISABLE;
+                    case PREFER -> Demand.PREFER;
+                    case REQUIRE, VERIFY_CA, VERIFY_FULL -> Demand.REQUIRE;
+                };
+        LibpqAttempt first = attempt(address, login);
+        try {
+            return first.run(target, tls, timeout);
+        } catch (NodeException e) {
+            boolean otherWay =
+                    mode == Encryption.Mode.ALLOW
+                            || (mode == Encryption.Mode.PREFER && first.triedTls());
+            if (!otherWay || !mayDependOnTls(e)) {
+                throw e;
+            }
+            try {
+                return attempt(address, login)
+                        .run(target, first.triedTls() ? Demand.DISABLE : Demand.REQUIRE, timeout);
+            } catch (NodeException second) {
+                // A server that wants a password this way has a line for this way only.
+                throw Login.INVALID_PASSWORD.equals(second.sqlState()) ? second : e;
+            }
+        }
+    }
+
+    private LibpqAttempt attempt(NodeAddress address, Login login) {
+        boolean verified = login.role().encryption().verifies() || Hosts.loopback(address.host());
+        return new LibpqAttempt(address, login, verified ? null : knownLogins);
+    }
+
+    /** pg_hba.conf has no line for the connection, PgBouncer requires TLS, or TLS itself failed. */
+    private static boolean mayDependOnTls(NodeException e) {
+        return INVALID_AUTHORIZATION.equals(e.sqlState())
+                || String.valueOf(e.getMessage()).contains("SSL required")
+                || e.getCause() instanceof SSLException;
+    }
+}

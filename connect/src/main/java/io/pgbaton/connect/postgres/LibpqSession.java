@@ -1,0 +1,211 @@
+package io.pgbaton.connect.postgres;
+
+import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.NodeException.Kind;
+import io.pgbaton.connect.node.Rows;
+import io.pgbaton.connect.node.Session;
+import io.pgbaton.connect.postgres.MessageStream.Message;
+import io.pgbaton.connect.postgres.MessageStream.ServerError;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A session of {@link LibpqDialer}; see {@link Session} for what it promises. A thread reads all
+ * the time, so that a connection that the server closes is noticed between statements too.
+ */
+final class LibpqSession implements Session {
+
+    private final NodeAddress address;
+    private final MessageStream stream;
+    private final Runnable disconnect;
+    private final int backendPid;
+    private final @Nullable Instant certifiedUntil;
+    private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
+
+    /** For the answer to the statement that was sent last. */
+    private volatile CompletableFuture<Rows> pending = new CompletableFuture<>();
+
+    /**
+     * @param stream after the server's first ReadyForQuery
+     * @param disconnect closes the socket without blocking
+     */
+    private LibpqSession(
+            NodeAddress address,
+            MessageStream stream,
+            Runnable disconnect,
+            int backendPid,
+            @Nullable Instant certifiedUntil) {
+        this.address = address;
+        this.stream = stream;
+        this.disconnect = disconnect;
+        this.backendPid = backendPid;
+        this.certifiedUntil = certifiedUntil;
+    }
+
+    static Session start(
+            NodeAddress address,
+            MessageStream stream,
+            Runnable disconnect,
+            int backendPid,
+            @Nullable Instant certifiedUntil) {
+        LibpqSession session =
+                new LibpqSession(address, stream, disconnect, backendPid, certifiedUntil);
+        Thread.startVirtualThread(session::readAnswers);
+        return session;
+    }
+
+    @Override
+    public synchronized Rows query(String sql, Duration timeout) throws NodeException {
+        CompletableFuture<Rows> answer = new CompletableFuture<>();
+        pending = answer;
+        if (closed.isDone()) {
+            throw broken("the session is over");
+        }
+        try {
+            stream.send('Q', MessageStream.string(sql));
+            return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (IOException e) {
+            abort();
+            throw broken(String.valueOf(e.getMessage()));
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof NodeException failure ? failure : broken(e.toString());
+        } catch (TimeoutException e) {
+            abort();
+            throw new NodeException(
+                    Kind.SILENT,
+                    null,
+                    address + " did not answer a statement within " + timeout.toMillis() + " ms",
+                    e);
+        } catch (InterruptedException e) {
+            abort();
+            Thread.currentThread().interrupt();
+            throw broken("interrupted in a statement");
+        }
+    }
+
+    private void readAnswers() {
+        NodeException end;
+        try {
+            while (true) {
+                readAnswer();
+            }
+        } catch (NodeException e) {
+            end = e;
+        } catch (IOException | RuntimeException e) {
+            end = broken(e.getMessage() == null ? "the connection was closed" : e.getMessage());
+        }
+        abort();
+        pending.completeExceptionally(end);
+    }
+
+    /** Reads up to ReadyForQuery. Of several statements, the last one with rows is the answer. */
+    private void readAnswer() throws IOException, NodeException {
+        List<String> columns = List.of();
+        List<List<@Nullable String>> values = new ArrayList<>();
+        ServerError error = null;
+        for (long size = 0; size <= AnswerLimit.MOST; ) {
+            Message message;
+            try {
+                message = stream.read();
+            } catch (IOException e) {
+                if (error == null) {
+                    throw e;
+                }
+                throw failure(Kind.BROKEN, error);
+            }
+            size += Integer.BYTES + message.body().remaining();
+            switch (message.type()) {
+                case 'T' -> {
+                    columns = columns(message);
+                    values.clear();
+                }
+                case 'D' -> values.add(row(message));
+                case 'E' -> error = message.error();
+                case 'Z' -> {
+                    if (error == null) {
+                        pending.complete(new Rows(columns, values));
+                    } else {
+                        pending.completeExceptionally(failure(Kind.SQL, error));
+                    }
+                    return;
+                }
+                default -> {}
+            }
+        }
+        throw broken("its answer did not come to an end");
+    }
+
+    private static List<String> columns(Message description) {
+        List<String> names = new ArrayList<>();
+        for (int left = description.body().getShort(); left > 0; left--) {
+            names.add(description.string());
+            // Table, column number, type, size, modifier and format.
+            description.bytes(18);
+        }
+        return names;
+    }
+
+    private static List<@Nullable String> row(Message data) {
+        List<@Nullable String> values = new ArrayList<>();
+        for (int left = data.body().getShort(); left > 0; left--) {
+            int length = data.body().getInt();
+            values.add(length == -1 ? null : data.text(length));
+        }
+        return values;
+    }
+
+    private NodeException failure(Kind kind, ServerError error) {
+        return new NodeException(kind, error.sqlState(), address + ": " + error.text());
+    }
+
+    private NodeException broken(String why) {
+        return new NodeException(Kind.BROKEN, null, address + ": " + why);
+    }
+
+    @Override
+    public void onClosed(Runnable action) {
+        closed.thenRun(action);
+    }
+
+    @Override
+    public boolean isOpen() {
+        return !closed.isDone();
+    }
+
+    @Override
+    public int backendPid() {
+        return backendPid;
+    }
+
+    @Override
+    public @Nullable Instant certifiedUntil() {
+        return certifiedUntil;
+    }
+
+    @Override
+    public void abort() {
+        disconnect.run();
+        closed.complete(null);
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (isOpen()) {
+                stream.send('X');
+            }
+        } catch (IOException _) {
+            // The connection is gone already.
+        }
+        abort();
+    }
+}
