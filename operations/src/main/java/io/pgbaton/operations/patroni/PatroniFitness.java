@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** What keeps Patroni from its next failover, or weakens it, by its own keys. Pure. */
 public final class PatroniFitness {
@@ -31,8 +32,17 @@ public final class PatroniFitness {
                             others.isEmpty()
                                     ? "no other member runs, so nobody would replace %s: start Patroni on another one"
                                             .formatted(primary)
-                                    : "no other member may lead, so nobody would replace %s: take the tag nofailover from one of them, and run patronictl reload %s"
-                                            .formatted(primary, scope)));
+                                    : "no other member may be promoted, so none would replace %s: remove %s, and run patronictl reload %s"
+                                            .formatted(
+                                                    primary,
+                                                    others.stream()
+                                                            .map(
+                                                                    member ->
+                                                                            member.noFailoverCause()
+                                                                                    + " from "
+                                                                                    + member.name())
+                                                            .collect(Collectors.joining(" or ")),
+                                                    scope)));
         }
         patroni.restarts()
                 .forEach(

@@ -3,16 +3,25 @@ package io.pgbaton.operations.patroni;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member of a Patroni cluster, as it says of itself in its leased key.
  *
  * @param api the address of its REST API
- * @param candidate whether it may lead
+ * @param noFailoverTags the tags that keep it from being promoted, as Patroni's file has them
+ * @param noSyncTag the tag that keeps it from being a synchronous standby; null: none
  */
 public record PatroniMember(
-        String name, String host, int port, ServerAddress api, boolean candidate) {
+        String name,
+        String host,
+        int port,
+        ServerAddress api,
+        List<String> noFailoverTags,
+        @Nullable String noSyncTag) {
 
     private static final int POSTGRES = 5432;
 
@@ -26,27 +35,42 @@ public record PatroniMember(
                             postgres.host(),
                             postgres.port() < 0 ? POSTGRES : postgres.port(),
                             ServerAddress.http(value.path("api_url").asText()),
-                            candidate(value.path("tags"))));
+                            excluding(value.path("tags"), "nofailover", "failover_priority"),
+                            excluding(value.path("tags"), "nosync", "sync_priority").stream()
+                                    .findFirst()
+                                    .orElse(null)));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    /** As Patroni judges it (patroni/tags.py): the priority counts without the other tag only. */
-    private static boolean candidate(JsonNode tags) {
-        JsonNode barred = tags.path("nofailover");
-        return barred.isMissingNode() || barred.isNull()
-                ? tags.path("failover_priority").asInt(1) > 0
-                : isFalse(barred);
+    /** As in patroni/tags.py, a priority has no effect if the other tag is there and false. */
+    private static List<String> excluding(JsonNode tags, String flag, String priority) {
+        List<String> found = new ArrayList<>();
+        if (PatroniValues.isSet(tags.path(flag))) {
+            found.add(tags.path(flag).isBoolean() ? flag : flag + ": " + tags.path(flag));
+        } else if (tags.hasNonNull(flag)) {
+            return List.of();
+        }
+        if (PatroniValues.excludes(tags.path(priority))) {
+            found.add(priority + ": " + tags.path(priority).asText());
+        }
+        return List.copyOf(found);
     }
 
-    /** As Python has it: of texts the empty one alone. */
-    private static boolean isFalse(JsonNode value) {
-        return value.isTextual() ? value.asText().isEmpty() : !value.asBoolean();
+    /** Whether it may be promoted. */
+    public boolean candidate() {
+        return noFailoverTags.isEmpty();
+    }
+
+    /** For a member that is no candidate: {@code the tag failover_priority: 0}, for example. */
+    public String noFailoverCause() {
+        return (noFailoverTags.size() == 1 ? "the tag " : "the tags ")
+                + String.join(" and ", noFailoverTags);
     }
 
     /** As pgbaton watches it. */
     public ClusterSpec.Node node() {
-        return new ClusterSpec.Node(name, host, port, "default", 100, candidate);
+        return new ClusterSpec.Node(name, host, port, "default", 100, candidate());
     }
 }

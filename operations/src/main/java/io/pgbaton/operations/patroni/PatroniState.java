@@ -15,10 +15,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -34,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param move what somebody asked Patroni to do with the role; null: nothing
  * @param paused whether Patroni leaves the role alone
  * @param synchronous whether the configuration wants synchronous standbys
+ * @param quorum whether it wants them with quorum commit
  * @param strict whether commits wait until there is one again, rather than go without
  * @param restarts member to the settings that wait for a restart of it
  */
@@ -45,11 +44,9 @@ public record PatroniState(
         @Nullable Move move,
         boolean paused,
         boolean synchronous,
+        boolean quorum,
         boolean strict,
         SortedMap<String, String> restarts) {
-
-    /** As Patroni reads a switch (patroni/utils.py, parse_bool). */
-    private static final Set<String> OFF = Set.of("false", "off", "no", "0");
 
     /**
      * A switchover or failover that Patroni was asked for.
@@ -95,9 +92,9 @@ public record PatroniState(
                 .filter(name -> !name.isEmpty())
                 .forEach(standbys::add);
         JsonNode config = json(keys.get("config"));
-        boolean synchronous =
-                !OFF.contains(
-                        config.path("synchronous_mode").asText("false").toLowerCase(Locale.ROOT));
+        JsonNode mode = config.path("synchronous_mode");
+        boolean quorum = mode.asText().equalsIgnoreCase("quorum");
+        boolean synchronous = quorum || PatroniValues.isOn(mode);
         String leader = keys.get("leader");
         return new PatroniState(
                 leader == null || leader.isBlank() ? null : leader,
@@ -105,9 +102,10 @@ public record PatroniState(
                 standbys,
                 Math.max(0, standbys.size() - sync.path("quorum").asInt(0)),
                 move(json(keys.get("failover"))),
-                config.path("pause").asBoolean(),
+                PatroniValues.isOn(config.path("pause")),
                 synchronous,
-                synchronous && config.path("synchronous_mode_strict").asBoolean(),
+                quorum,
+                synchronous && PatroniValues.isOn(config.path("synchronous_mode_strict")),
                 restarts);
     }
 
