@@ -83,6 +83,7 @@ public final class Main {
                     }
                 });
         line.getSubcommands().values().forEach(Main::style);
+        addHelp(line);
         return line.setOut(out)
                 .setErr(err)
                 .setUsageHelpWidth(100)
@@ -91,6 +92,7 @@ public final class Main {
                 .registerConverter(java.time.Instant.class, by(WrittenTime::read))
                 .registerConverter(ToldSince.class, by(ToldSince::read))
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExecutionStrategy(Main::execute)
                 .setExecutionExceptionHandler(new TroubleReport(top))
                 .setParameterExceptionHandler(Main::usage);
     }
@@ -126,6 +128,37 @@ public final class Main {
                 .synopsisHeading("%nUsage: ")
                 .optionListHeading("%nOptions:%n");
         command.getSubcommands().values().forEach(Main::style);
+    }
+
+    /** The option is not inherited, because {@code -h} is the host for {@code check}. */
+    private static void addHelp(CommandLine command) {
+        CommandLine.Model.CommandSpec spec = command.getCommandSpec();
+        String[] names =
+                HELP.stream()
+                        .filter(name -> spec.findOption(name) == null)
+                        .sorted()
+                        .toArray(String[]::new);
+        spec.addOption(
+                CommandLine.Model.OptionSpec.builder(names)
+                        .usageHelp(true)
+                        .description("Show this text and end.")
+                        .build());
+        command.getSubcommands().values().forEach(Main::addHelp);
+    }
+
+    /** {@code pgbaton -h db1 check} must not end with 0, which means that nothing was found. */
+    private static int execute(CommandLine.ParseResult parsed) {
+        CommandLine.ParseResult command = parsed.subcommand();
+        if (command != null
+                && command.commandSpec().userObject() instanceof CheckCommand
+                && (parsed.isVersionHelpRequested()
+                        || (parsed.isUsageHelpRequested() && parsed.originalArgs().size() > 2))) {
+            throw new CommandLine.ParameterException(
+                    command.commandSpec().commandLine(),
+                    "nothing was checked: before the command, -h and -V show the help and the"
+                            + " version; write pgbaton check -h HOST");
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     private static int usage(CommandLine.ParameterException e, String[] args) {

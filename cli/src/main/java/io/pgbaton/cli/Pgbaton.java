@@ -126,16 +126,10 @@ public final class Pgbaton {
     private boolean verbose;
 
     @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            scope = ScopeType.INHERIT,
-            description = "Show this text and end.")
-    private boolean help;
-
-    @Option(
             names = {"-V", "--version"},
             versionHelp = true,
             description = "Show the version and end.")
+    @SuppressWarnings("UnusedVariable") // picocli acts on it.
     private boolean version;
 
     Pgbaton(CommandServices external, PrintWriter out, PrintWriter err) {
@@ -163,11 +157,6 @@ public final class Pgbaton {
 
     boolean verbose() {
         return verbose;
-    }
-
-    /** Whether the command has done its work by showing a text. */
-    boolean onlyHelp() {
-        return help || version;
     }
 
     /** Where Kafka is, and how to get in. */

@@ -3,9 +3,6 @@ package io.pgbaton.cli.check;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Trouble;
 import io.pgbaton.cli.WrongUsage;
-import io.pgbaton.cluster.access.ConnectionString;
-import io.pgbaton.cluster.access.ServerAddress;
-import io.pgbaton.connect.node.TypedLogin;
 import io.pgbaton.operations.check.CheckReport;
 import io.pgbaton.operations.check.ClusterCheck;
 import io.pgbaton.operations.check.Draft;
@@ -15,27 +12,31 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code pgbaton check}. */
 @Command(
         name = "check",
-        header =
-                "Tells what a failover of any PostgreSQL cluster would be like today; changes nothing.",
+        header = "Report what a failover of any PostgreSQL cluster would do today; change nothing.",
         description = {
             "",
-            "It needs neither etcd nor pgbaton's services: only PostgreSQL 14 or later, and a role with pg_monitor. A superuser sees more. It finds the servers that stream from those you name, and those that they stream from.",
+            "The check needs neither etcd nor pgbaton's services: only PostgreSQL 14 or later, and a role with pg_monitor. A superuser sees more. From the servers that you name it finds their upstreams and standbys.",
             "",
-            "The password is that of PGPASSWORD or ~/.pgpass, or it is asked for.",
+            "It connects as psql does, with the PG* environment variables, service files and ~/.pgpass:",
+            "  pgbaton check -h db1 -U postgres",
+            "  pgbaton check \"host=db1,db2 user=postgres sslmode=verify-full\"",
             "",
-            "Exit status: 0 nothing was found and nothing is unknown, 1 something is critical or no server could be asked, 2 wrong usage, 3 there are warnings or something is unknown."
+            "Exit status: 0 nothing was found and nothing is unknown, 1 something is critical or no server could be queried, 2 wrong usage, 3 there are warnings or something is unknown."
         })
 public final class CheckCommand implements Callable<Integer> {
 
@@ -43,12 +44,11 @@ public final class CheckCommand implements Callable<Integer> {
 
     private final Pgbaton top;
 
-    @Parameters(
-            paramLabel = "CONNECTION",
-            arity = "0..*",
-            description =
-                    "As for psql: \"host=db1,db2,db3 user=postgres\", or a postgresql:// URI; PGHOST, PGUSER and the like fill it up.")
-    private List<String> connection = List.of();
+    @Spec private @Nullable CommandSpec spec;
+
+    @Mixin private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin private final PatroniOptions patroni = new PatroniOptions();
 
     @Option(
             names = "--accept",
@@ -57,13 +57,6 @@ public final class CheckCommand implements Callable<Integer> {
             hideParamSyntax = true,
             description = "What does not change the exit status.")
     private Set<Accepted> accepted = Set.of();
-
-    @Option(
-            names = "--patroni",
-            paramLabel = "URL",
-            description =
-                    "Patroni's REST API, where that is not http:// at port 8008 of the servers.")
-    private @Nullable String patroni;
 
     @Option(
             names = "--write",
@@ -84,44 +77,54 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (connection.lacksHost()) {
+            return help();
+        }
         ClusterCheck.Request request = request(null);
         if (write != null && Files.exists(write, LinkOption.NOFOLLOW_LINKS)) {
             throw exists(write);
         }
+        String question = "Password of " + request.login().user() + ": ";
+        if (connection.promptsFirst()) {
+            request =
+                    request(
+                            top.external()
+                                    .secret(question)
+                                    .orElseGet(() -> PasswordPrompt.read(question, top.err())));
+        }
         ClusterCheck.Outcome outcome = top.external().check(request);
-        if (outcome instanceof ClusterCheck.Unseen unseen && unseen.password()) {
-            Optional<String> typed =
-                    top.external().secret("Password of " + request.login().user() + ": ");
+        if (outcome instanceof ClusterCheck.Unseen unseen
+                && unseen.password()
+                && connection.promptsOnDemand()) {
+            Optional<String> typed = top.external().secret(question);
             if (typed.isPresent()) {
                 outcome = top.external().check(request(typed.get()));
             }
         }
         return switch (outcome) {
-            case ClusterCheck.Unseen unseen -> throw new Trouble(CheckText.of(unseen));
+            case ClusterCheck.Unseen unseen ->
+                    throw new Trouble(
+                            CheckText.of(unseen) + (unseen.password() ? "" : connection.hint()));
             case ClusterCheck.Seen seen -> told(seen);
         };
     }
 
+    /** {@code -h $HOST -U postgres} with an unset variable must not pass for a good result. */
+    private int help() {
+        CommandLine command = Objects.requireNonNull(spec).commandLine();
+        command.usage(top.out());
+        if (connection.hasOtherOptions()
+                || !command.getParseResult().originalArgs().getLast().equals("-h")) {
+            throw new WrongUsage("nothing was checked, because -h or --host has no value");
+        }
+        return 0;
+    }
+
     private ClusterCheck.Request request(@Nullable String password) {
-        TypedLogin login;
-        try {
-            ConnectionString string =
-                    ConnectionString.parse(String.join(" ", connection), System.getenv());
-            login =
-                    new TypedLogin(
-                            password == null ? string : string.with("password", password),
-                            "postgres");
-        } catch (IllegalArgumentException e) {
-            throw new WrongUsage("the connection string: " + e.getMessage());
-        }
-        try {
-            return new ClusterCheck.Request(
-                    login,
-                    patroni == null ? null : ServerAddress.http(patroni),
-                    top.namedCluster());
-        } catch (IllegalArgumentException e) {
-            throw new WrongUsage("--patroni: " + e.getMessage() + "; write https://db1:8008");
-        }
+        return new ClusterCheck.Request(
+                connection.login(top.external().environment(), password),
+                patroni.access(),
+                top.namedCluster());
     }
 
     private int told(ClusterCheck.Seen seen) {

@@ -16,7 +16,7 @@ final class CheckText {
 
     /** What no role can see from a session. */
     private static final String BEYOND =
-            "Not looked at: how clients find a new primary, what stops an old one, a failover manager's own store, whether the servers share a host or a disk, backups, and sessions that lower synchronous_commit themselves.";
+            "Not checked: how clients find a new primary, what stops an old one, a failover manager's own store, whether the servers share a host or a disk, backups, and sessions that lower synchronous_commit themselves.";
 
     private CheckText() {}
 
@@ -41,14 +41,14 @@ final class CheckText {
                 unseen.causes().entrySet().stream()
                         .map(cause -> String.join(", ", cause.getValue()) + ": " + cause.getKey())
                         .collect(Collectors.joining("; "));
-        return plain("no server could be asked: " + causes + advice(unseen, causes));
+        return plain("no server could be queried: " + causes + advice(unseen, causes));
     }
 
     private static String advice(ClusterCheck.Unseen unseen, String causes) {
         if (unseen.password()) {
-            return "; give the password by PGPASSWORD or ~/.pgpass, and the role by user=";
+            return "; supply the password with -W, PGPASSWORD or ~/.pgpass, and the role with -U";
         }
-        return causes.contains("; ") ? "" : "; try the same connection string with psql";
+        return causes.contains("; ") ? "" : "; try the same connection parameters with psql";
     }
 
     private static String nodes(CheckReport report) {

@@ -45,7 +45,7 @@ class CheckIT {
             // Then
             assertThat(checked.said())
                     .startsWith(
-                            "If 10.77.0.1 died now, db2, db3 or db4 could take over. Nothing was seen that would do that by itself: a person has to. The last confirmed commits could be lost")
+                            "If 10.77.0.1 died now, db2, db3 or db4 could take over. No failover manager was detected, so whether a standby would be promoted automatically is unknown. The last confirmed commits could be lost")
                     .contains("standby of db3", "wal_keep_size is 0")
                     .containsSubsequence("What is not known", "configuration files", "pg_hba.conf");
             assertThat(checked.status()).isEqualTo(3);
@@ -147,13 +147,58 @@ class CheckIT {
                             "warning 10.77.0.1: cannot archive its WAL",
                             "warning db2: cannot take over at once, since it has its replay paused",
                             "What is not known",
-                            "10.77.0.1:1: what it is, since it could not be asked")
+                            "10.77.0.1:1: what it is, since it could not be queried")
                     .contains(
                             "db4: lacks the logical slot cdc",
                             "db4: would not start again",
                             "max_connections is 100, and db4 has 200",
                             "wal_log_hints is off")
                     .containsOnlyOnce("would not start again");
+        }
+    }
+
+    @Test
+    void shouldIdentifyStandbysOfOneNameByTheirOwnWalPositions() {
+        try (Strangers servers = Strangers.of(17)) {
+            // Given: the standbys connect from addresses at which they do not listen.
+            Stranger db1 = servers.primary();
+            Stranger db2 = servers.standby(db1, "listen_addresses = '10.77.0.2'");
+            Stranger db3 = servers.standby(db1, "listen_addresses = '10.77.0.3'");
+            for (Stranger standby : List.of(db2, db3)) {
+                standby.connectFrom(standby.address() + "0", db1);
+                standby.set("primary_conninfo", Strangers.conninfo(db1, "pgautofailover_standby"));
+            }
+            db1.await(
+                    "count(*) = 2 from pg_stat_replication where application_name = 'pgautofailover_standby' and replay_lsn is not null");
+            db1.set(SYNCHRONOUS, "pgautofailover_standby");
+            db1.await("exists (select from pg_stat_replication where sync_state = 'sync')");
+            boolean second =
+                    db1.sql("select client_addr from pg_stat_replication where sync_state = 'sync'")
+                            .equals("10.77.0.20");
+            Stranger synchronous = second ? db2 : db3;
+            Stranger stalled = second ? db3 : db2;
+            stalled.run(
+                    "/bin/sh",
+                    "-c",
+                    "kill -STOP " + stalled.sql("select pid from pg_stat_wal_receiver"));
+            db1.sql("insert into orders select generate_series(1, 90000)");
+
+            // When
+            Checked both = servers.check("-U", "watcher", "-h", "10.77.0.1,10.77.0.3,10.77.0.2");
+            Checked swapped = servers.check("-U", "watcher", "-h", "10.77.0.1,10.77.0.2,10.77.0.3");
+            Checked one = servers.check("-U", "watcher", "-h", "10.77.0.1," + stalled.address());
+
+            // Then
+            assertThat(stalled.sql("select count(*) from orders")).isEqualTo("0");
+            assertThat(List.of(both.said(), swapped.said()))
+                    .allSatisfy(
+                            said ->
+                                    assertThat(said)
+                                            .contains(
+                                                    "seems to be managed by pg_auto_failover",
+                                                    "No confirmed commit would be lost, if %s is promoted."
+                                                            .formatted(synchronous.address())));
+            assertThat(one.said()).contains("Whether confirmed commits could be lost is unknown.");
         }
     }
 
@@ -211,8 +256,9 @@ class CheckIT {
             assertThat(wrong.err())
                     .hasLineCount(1)
                     .contains("password authentication failed", "PGPASSWORD");
-            assertThat(without.err()).hasLineCount(1).contains("wants a password", "PGPASSWORD");
-            assertThat(alone.said()).startsWith("If 10.77.0.1 died now, nobody could take over");
+            assertThat(without.err()).hasLineCount(1).contains("requires a password", "PGPASSWORD");
+            assertThat(alone.said())
+                    .startsWith("If 10.77.0.1 died now, no known standby could take over");
             assertThat(List.of(unprivileged, wrong, without, alone))
                     .allMatch(checked -> checked.status() == 1);
         }
@@ -261,9 +307,16 @@ class CheckIT {
             }
             assertThat(servers.check(superuser).said())
                     .startsWith(
-                            "If db1 died now, db2 could take over. repmgr leads the cluster; whether it would do that by itself is unknown");
+                            "If db1 died now, db2 could take over. repmgr manages the cluster; whether it would fail over automatically is unknown");
             assertThat(servers.check("host=10.77.0.1 user=watcher").said())
                     .contains("schema repmgr may not be read");
+
+            db1.sql("\\c repmgr", "update repmgr.nodes set location = 'east' where node_id = 1");
+            assertThat(servers.check(superuser).said())
+                    .contains(
+                            "but repmgr would not fail over.",
+                            "only if a standby or witness is in the primary's location 'east'");
+            db1.sql("\\c repmgr", "update repmgr.nodes set location = 'default'");
 
             db1.run("repmgr", "-f", configuration(db1), "service", "pause");
             assertThat(servers.check(superuser, "--json").json().path("automatic").asText())

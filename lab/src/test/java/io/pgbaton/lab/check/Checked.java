@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.lab.server.CommandJvm;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** What a run of {@code pgbaton check} has said. */
 public record Checked(int status, String out, String err) {
@@ -19,19 +21,27 @@ public record Checked(int status, String out, String err) {
         List<String> command = new ArrayList<>(jvm.words());
         command.add("check");
         command.addAll(List.of(words));
+        Checked checked = of(command, Map.of("PGPASSWORD", password), "");
+        System.out.println("check " + String.join(" ", words) + "\n" + checked.out + checked.err);
+        if (!password.isEmpty()) {
+            assertThat(checked.out + checked.err).doesNotContain(password);
+        }
+        return checked;
+    }
+
+    /** Runs any command, with these variables added and this text as its input. */
+    static Checked of(List<String> command, Map<String, String> environment, String input) {
         ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().put("PGPASSWORD", password);
+        builder.environment().putAll(environment);
         try {
             Process process = builder.start();
-            process.getOutputStream().close();
+            try (OutputStream in = process.getOutputStream()) {
+                in.write(input.getBytes(StandardCharsets.UTF_8));
+            }
             String out =
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             String err =
                     new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-            System.out.println("check " + String.join(" ", words) + "\n" + out + err);
-            if (!password.isEmpty()) {
-                assertThat(out + err).doesNotContain(password);
-            }
             return new Checked(process.onExit().join().exitValue(), out, err);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -123,6 +123,22 @@ final class Stranger {
         return Commands.run(command.toArray(String[]::new)).strip();
     }
 
+    /** The words that run a command in this host's network, as root. */
+    List<String> inNetwork() {
+        return List.of("nsenter", namespace("net", "net"));
+    }
+
+    /** Makes new connections to another host come from a second address, as with NAT. */
+    void connectFrom(String source, Stranger target) {
+        Commands.run(
+                "nsenter",
+                namespace("net", "net"),
+                "sh",
+                "-c",
+                "ip address add %1$s/24 dev eth0 && ip route add %2$s dev eth0 src %1$s"
+                        .formatted(source, target.address()));
+    }
+
     private String namespace(String kind, String file) {
         return "--%s=/proc/%d/ns/%s".formatted(kind, host.pid(), file);
     }

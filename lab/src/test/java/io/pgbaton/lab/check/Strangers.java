@@ -104,7 +104,8 @@ final class Strangers implements AutoCloseable {
                 .formatted(upstream.address(), Sql.conninfoValue(PASSWORD), standby);
     }
 
-    private Stranger host() {
+    /** A host on which nothing runs yet. */
+    Stranger host() {
         Stranger server = new Stranger(servers.size() + 1, major, run, BRIDGE);
         servers.add(server);
         return server;
@@ -119,7 +120,7 @@ final class Strangers implements AutoCloseable {
         return Checked.by(jvm(), "", words);
     }
 
-    private CommandJvm jvm() {
+    CommandJvm jvm() {
         return new CommandJvm(Path.of("..").toAbsolutePath().normalize(), run);
     }
 

@@ -1,7 +1,6 @@
 package io.pgbaton.operations.check;
 
 import io.pgbaton.cluster.access.NodeAddress;
-import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.Readiness;
 import java.net.InetAddress;
@@ -53,10 +52,11 @@ final class Assessment {
                     null,
                     List.of(),
                     CheckReport.Answer.UNKNOWN,
+                    CheckReport.Answer.UNKNOWN,
                     CheckReport.Answer.UNKNOWN);
         }
         Server primary = lineup.primaries().getFirst();
-        if (primary.sight().commits().readOnly()) {
+        if (Boolean.TRUE.equals(primary.sight().commits().readOnly())) {
             notes.add(
                     Defect.urgent(
                             primary.name(),
@@ -66,7 +66,7 @@ final class Assessment {
             notes.loss(
                     Defect.weak(
                             primary.name(),
-                            "cannot archive its WAL, so that its archive lacks the newest changes and pg_wal grows: correct archive_command; the server's log has its errors"));
+                            "cannot archive its WAL, so that its archive lacks the newest changes and pg_wal grows: correct archive_command or archive_library, or what it needs; the server's log has its errors"));
         }
         List<Server> allowed =
                 lineup.standbys().stream().filter(standby -> lead.bars(standby).isEmpty()).toList();
@@ -74,21 +74,28 @@ final class Assessment {
         List<Server> choice = allowed.isEmpty() ? lineup.standbys() : allowed;
         List<Server> fit =
                 lineup.standbys().stream().filter(standby -> isFit(standby, readiness)).toList();
-        List<Server> successors = choice.stream().filter(fit::contains).toList();
-        String who = who(primary, successors);
+        List<Server> heirs = choice.stream().filter(fit::contains).toList();
+        Succession succession = new Succession(lineup, lead, heirs);
+        succession.note(notes);
+        succession.blocked().forEach(name -> hindrances.put(name, "would not restore writes"));
         Claim loss =
-                new Loss(lineup, primary, notes)
-                        .of(successors.isEmpty() ? choice : successors, databases);
+                new Loss(lineup, primary, lead, notes)
+                        .of(heirs.isEmpty() ? choice : heirs, databases);
         Claim acts = lead.acts(lineup, allowed, rules.spec(), notes);
-        successors.forEach(heir -> StandbyFitness.afterwards(heir, lineup, lead, notes));
+        Claim writes =
+                heirs.isEmpty() ? withoutHeir(primary, fit) : succession.writes(acts.answer());
+        heirs.forEach(heir -> StandbyFitness.afterwards(heir, lineup, lead, notes));
         readiness.defects().forEach(notes::add);
-        boolean alone = lineup.standbys().isEmpty() && lineup.loose().isEmpty();
-        String summary =
-                alone
-                        ? who + " " + loss.sentence()
-                        : String.join(" ", who, acts.sentence(), loss.sentence());
+        String first = "If %s died now, %s".formatted(primary.name(), writes.sentence());
         return report(
-                summary, primary.name(), Words.names(successors), acts.answer(), loss.answer());
+                lineup.alone()
+                        ? first + " " + loss.sentence()
+                        : String.join(" ", first, acts.sentence(), loss.sentence()),
+                primary.name(),
+                succession.successors(),
+                writes.answer(),
+                acts.answer(),
+                loss.answer());
     }
 
     private boolean isFit(Server standby, Readiness readiness) {
@@ -109,28 +116,32 @@ final class Assessment {
         return found.isEmpty();
     }
 
-    private String who(Server primary, List<Server> successors) {
-        String died = "If " + primary.name() + " died now, ";
-        if (!successors.isEmpty()) {
-            return died + Words.list(Words.names(successors), "or") + " could take over.";
-        }
+    /**
+     * @param fit the standbys that could take over, although the manager would not choose them
+     */
+    private Claim withoutHeir(Server primary, List<Server> fit) {
         if (!lineup.loose().isEmpty()) {
-            return died
-                    + "it is unknown who could take over: %s could not be asked."
-                            .formatted(Words.count(lineup.loose().size(), "standby"));
+            return Claim.unknown(
+                    "it is unknown whether a standby could take over: %s could not be queried."
+                            .formatted(Words.count(lineup.loose().size(), "standby")));
         }
         if (lineup.standbys().isEmpty()) {
             notes.add(
                     Defect.unfit(
                             primary.name(),
                             "no standby streams from it: start one, or make one by pg_basebackup -R on another host"));
-            return died + "nobody could take over: no standby streams from it.";
+            return Claim.no("no known standby could take over: none streams from it.");
         }
+        String which =
+                fit.isEmpty()
+                        ? "no standby"
+                        : "no standby that %s may promote".formatted(lead.name());
         notes.add(
                 Defect.unfit(
                         Defect.CLUSTER,
-                        "no standby is fit to take over: mend what is found on each of them"));
-        return died + "no standby would be fit to take over.";
+                        which + " is fit to take over: repair what is reported for each of them"));
+        // A standby that is not fit can often be promoted all the same, late or with a loss.
+        return Claim.unknown(which + " would be fit to take over.");
     }
 
     private String withoutOnePrimary() {
@@ -144,22 +155,22 @@ final class Assessment {
             if (streams) {
                 notes.unknown(
                         Defect.CLUSTER,
-                        "where the primary is, since the server that these stream from could not be asked: name it in host= and port=");
+                        "where the primary is, since the server that these stream from could not be queried: add its address and port to the hosts");
             } else {
                 notes.add(
                         Defect.urgent(
                                 Defect.CLUSTER,
-                                "all servers that answer are standbys, and none hears of a primary: start the primary; promote a standby only once that is known to be off"));
+                                "all servers that answer are standbys, and none streams from a primary: check whether the primary is running, and add it to the hosts if the standbys replay from a WAL archive; promote a standby only once the primary is known to be off"));
             }
             return "No primary answers%s, so what a failover would be like is unknown."
-                    .formatted(streams ? " here" : ", and no standby hears of one");
+                    .formatted(streams ? " here" : ", and no standby streams from one");
         }
         notes.add(
                 Defect.urgent(
                         Defect.CLUSTER,
-                        "%s are primaries of the same cluster, and what is written to one is missing on the other: lead all clients to one, stop the rest, and keep their data until it is compared"
+                        "%s are primaries with the same system identifier, and what is written to one is missing on the other. If one is a separate copy, leave it out of the hosts. Otherwise route all clients to one, stop the rest, and keep their data until it is compared"
                                 .formatted(Words.list(primaries, "and"))));
-        return "The cluster is split: %s each act as its primary, and writes may be getting lost now."
+        return "The cluster is split, unless one server is a separate copy: %s each act as a primary, and writes may be getting lost now."
                 .formatted(Words.list(primaries, "and"));
     }
 
@@ -167,6 +178,7 @@ final class Assessment {
             String summary,
             @Nullable String primary,
             List<String> successors,
+            CheckReport.Answer writes,
             CheckReport.Answer automatic,
             CheckReport.Answer loss) {
         List<CheckReport.Finding> findings = notes.findings();
@@ -181,6 +193,7 @@ final class Assessment {
                 verdict,
                 primary,
                 successors,
+                writes,
                 lead.name(),
                 automatic,
                 loss,
@@ -194,13 +207,11 @@ final class Assessment {
         Streams.Flow stream = server.stream();
         return new CheckReport.Node(
                 server.name(),
-                ServerAddress.endpoint(sight.address().host(), sight.address().port()),
+                sight.address().endpoint(),
                 sight.major(),
                 sight.standby() ? "standby" : "primary",
                 stream == null ? null : lineup.name(stream.upstream()),
-                stream != null
-                        && stream.sender().acknowledges()
-                        && !stream.upstream().commits().alone(),
+                server.synchronous(),
                 sight.standby() ? server.behind() : null,
                 hindrances.get(server.name()));
     }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param summary who could take over, whether anything does that, and what could be lost
  * @param primary null where there is not exactly one
  * @param successors the standbys that could take over
+ * @param writes whether promoting a standby would restore writes
  * @param manager the program that leads the cluster; null: none was seen
  * @param automatic whether a standby would be promoted without a person
  * @param loss whether confirmed commits could be lost
@@ -21,6 +22,7 @@ public record CheckReport(
         Verdict verdict,
         @Nullable String primary,
         List<String> successors,
+        Answer writes,
         @Nullable String manager,
         Answer automatic,
         Answer loss,

@@ -2,7 +2,6 @@ package io.pgbaton.operations.check;
 
 import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.NodeAddress;
-import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.Addresses;
 import io.pgbaton.connect.node.NodeDialer;
@@ -14,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at a cluster that anybody leads, or nobody; changes nothing. */
@@ -26,11 +26,9 @@ public final class ClusterCheck {
     /**
      * What is asked for.
      *
-     * @param patroni its API; null: at the usual port of the servers' hosts
      * @param name of the cluster in the draft; null: one is chosen
      */
-    public record Request(
-            TypedLogin login, @Nullable ServerAddress patroni, @Nullable String name) {}
+    public record Request(TypedLogin login, PatroniAccess patroni, @Nullable String name) {}
 
     /** What came of it. */
     public sealed interface Outcome {}
@@ -69,7 +67,8 @@ public final class ClusterCheck {
             // The manager's list may have led to the primary.
             databases = databases(visits, Lineup.own(all));
         }
-        Lineup lineup = Lineup.of(all, lead.members());
+        Lineup lineup =
+                Lineup.of(all.with(Positions.read(visits, Lineup.own(all))), lead.members());
         CheckReport report =
                 new Assessment(lineup, lead, databases)
                         .report(
@@ -92,32 +91,31 @@ public final class ClusterCheck {
             Discovery discovery,
             List<Sight> own,
             Databases databases,
-            @Nullable ServerAddress api) {
+            PatroniAccess api) {
+        List<Sight> primaryFirst =
+                own.stream().sorted(Comparator.comparing(Sight::standby)).toList();
         List<Sight> patronis =
-                own.stream()
-                        .filter(sight -> sight.visitedBy(LedByPatroni.NAME))
-                        .sorted(Comparator.comparing(Sight::standby))
-                        .toList();
-        if (!patronis.isEmpty()) {
-            return PatroniApiReader.read(patronis, api);
+                primaryFirst.stream().filter(sight -> sight.visitedBy(LedByPatroni.NAME)).toList();
+        if (!patronis.isEmpty() || api.url() != null || api.secured()) {
+            return PatroniApiReader.read(patronis.isEmpty() ? primaryFirst : patronis, api);
         }
-        return LedByOther.among(own)
-                .or(
-                        () ->
-                                RepmgrReader.among(visits, own, databases)
-                                        .map(
-                                                repmgr -> {
-                                                    List<ClusterSpec.Node> members =
-                                                            repmgr.members(own.getFirst());
-                                                    return new LedByRepmgr(
-                                                            members,
-                                                            repmgr.daemons(
-                                                                    Lineup.own(
-                                                                            discovery.from(
-                                                                                    addresses(
-                                                                                            members)))));
-                                                }))
-                .orElseGet(LedByNobody::new);
+        Optional<LedByOther> other = LedByOther.among(own);
+        if (other.isPresent() && !other.get().leavesSettings()) {
+            return other.get();
+        }
+        Optional<LedByRepmgr> repmgr =
+                RepmgrReader.among(visits, own, databases)
+                        .map(reader -> reader.read(primaryFirst.getFirst(), discovery));
+        if (repmgr.isPresent() && (other.isEmpty() || !repmgr.get().idle())) {
+            return repmgr.get();
+        }
+        if (other.isPresent()) {
+            return other.get();
+        }
+        // Patroni wrote the configuration: it is stopped, or its sessions have another name.
+        return own.stream().anyMatch(sight -> sight.marked("patroni"))
+                ? PatroniApiReader.read(primaryFirst, api)
+                : new LedByNobody();
     }
 
     private static List<NodeAddress> addresses(List<ClusterSpec.Node> members) {

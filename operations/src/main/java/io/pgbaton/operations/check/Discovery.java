@@ -4,10 +4,11 @@ import io.pgbaton.cluster.access.NodeAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class Discovery {
     private final Map<String, Sight> seen = new LinkedHashMap<>();
     private final Map<NodeAddress, String> ids = new HashMap<>();
     private final Map<NodeAddress, String> unreached = new LinkedHashMap<>();
+    private final Set<NodeAddress> rejected = new HashSet<>();
     private boolean passwordRefused;
 
     /** Which cluster it is about; null until those that were named have answered. */
@@ -61,7 +63,10 @@ final class Discovery {
         Sight sight = answer.value();
         if (sight == null) {
             unreached.put(address, answer.cause());
-            passwordRefused |= answer.cause().toLowerCase(Locale.ROOT).contains("password");
+            passwordRefused |= answer.wantsPassword();
+            if (answer.rejected()) {
+                rejected.add(address);
+            }
         } else if (system != null && !system.equals(sight.system())) {
             unreached.put(address, "a server of another cluster answers there");
         } else {
@@ -83,10 +88,13 @@ final class Discovery {
         for (Sight sight : seen.values()) {
             Sight.Receiver receiver = sight.receiver();
             if (receiver != null && sight.system().equals(system)) {
-                leads.add(Sights.upstream(sight, receiver));
+                leads.addAll(Sights.upstreams(sight, receiver));
             }
         }
-        Streams.among(sights()).loose().stream()
+        Streams streams = Streams.among(sights());
+        Stream.concat(
+                        streams.loose().stream(),
+                        streams.ambiguous().values().stream().flatMap(List::stream))
                 .filter(flow -> flow.upstream().system().equals(system))
                 .forEach(flow -> leads.addAll(Sights.guesses(flow.upstream(), flow.sender())));
         return leads.stream();
@@ -94,6 +102,10 @@ final class Discovery {
 
     private Sights sights() {
         return new Sights(
-                List.copyOf(seen.values()), Map.copyOf(ids), new LinkedHashMap<>(unreached));
+                List.copyOf(seen.values()),
+                Map.copyOf(ids),
+                new LinkedHashMap<>(unreached),
+                Set.copyOf(rejected),
+                Positions.UNKNOWN);
     }
 }

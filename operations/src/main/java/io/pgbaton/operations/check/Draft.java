@@ -133,11 +133,7 @@ public record Draft(@Nullable String text, List<String> next) {
                             ? server.name()
                             : host;
             boolean never =
-                    (sight.standby()
-                                    && !sight.fitness()
-                                            .settings()
-                                            .time("recovery_min_apply_delay")
-                                            .isZero())
+                    sight.delayed()
                             || lead.members().stream()
                                     .anyMatch(
                                             member ->

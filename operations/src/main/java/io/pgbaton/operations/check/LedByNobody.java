@@ -5,7 +5,7 @@ import io.pgbaton.operations.readiness.Defect;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster where no failover manager has left a trace. */
+/** A cluster in which no failover manager was detected. Some leave no trace in the database. */
 record LedByNobody() implements Lead {
 
     @Override
@@ -14,19 +14,15 @@ record LedByNobody() implements Lead {
     }
 
     @Override
-    public boolean leavesSettings() {
-        return true;
-    }
-
-    @Override
     public Claim acts(Lineup lineup, List<Server> allowed, ClusterSpec spec, Notes notes) {
         notes.add(
                 Defect.weak(
                         Defect.CLUSTER,
-                        "no failover manager has a session on these servers, so writes would stop until a person promotes a standby: install one, such as pgbaton"));
+                        "no failover manager was detected; if there is none, writes stop until a standby is promoted by hand: install one, such as pgbaton"));
         notes.unknown(
                 Defect.CLUSTER,
-                "whether something promotes that keeps no session, such as Pacemaker, pgpool-II or a script: look on the hosts");
-        return Claim.no("Nothing was seen that would do that by itself: a person has to.");
+                "whether a failover manager runs that leaves no trace in the database, such as Pacemaker, pgpool-II or a script: check the hosts");
+        return Claim.unknown(
+                "No failover manager was detected, so whether a standby would be promoted automatically is unknown.");
     }
 }

@@ -3,44 +3,117 @@ package io.pgbaton.operations.check;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.operations.readiness.Defect;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * A cluster that a program leads which cannot be asked from here.
+ * A failover manager that is recognized by its traces, and cannot be queried from here.
  *
- * @param how a person finds out more
+ * @param how where to find its state
+ * @param leavesSettings false if it writes the settings of a new primary itself
  */
-record LedByOther(String name, String how) implements Lead {
+record LedByOther(String name, String how, boolean leavesSettings) implements Lead {
 
-    private static final String OWN_TOOLS = "ask it by its own tools";
+    private record Signature(LedByOther manager, Predicate<Sight> trace) {}
 
-    /** By the sessions that it keeps, or by its extension. */
-    static Optional<Lead> among(List<Sight> sights) {
-        for (Sight sight : sights) {
-            if (sight.visitedBy(ControlSession.APPLICATION_NAME)) {
-                return Optional.of(new LedByOther("pgbaton", "see pgbaton status"));
-            }
-            if (sight.visitedBy("pgautofailover") || sight.marks().contains("pgautofailover")) {
-                return Optional.of(new LedByOther("pg_auto_failover", OWN_TOOLS));
-            }
-            if (sight.marks().contains("cnpg")) {
-                return Optional.of(new LedByOther("CloudNativePG", OWN_TOOLS));
-            }
-            if (!Collections.disjoint(sight.marks(), Set.of("rds", "cloudsql", "azure"))) {
-                return Optional.of(new LedByOther("a cloud provider", "see its console"));
-            }
-        }
-        return Optional.empty();
+    /**
+     * The first match wins. The lists end with programs that are also used without failover, or
+     * together with another manager.
+     */
+    private static final List<Signature> SIGNATURES =
+            List.of(
+                    managing(
+                            "pgbaton",
+                            "run pgbaton status",
+                            sight ->
+                                    sight.visitedBy(ControlSession.APPLICATION_NAME)
+                                            || sight.replicatesAs("pgbaton_[0-9]+_.+")),
+                    managing(
+                            "pg_auto_failover",
+                            "run pg_autoctl show state",
+                            sight ->
+                                    sight.replicatesAs("pgautofailover_.+")
+                                            || sight.visitedBy("pgautofailover")
+                                            || sight.marked("pgautofailover")),
+                    managing(
+                            "CloudNativePG",
+                            "run kubectl cnpg status",
+                            sight -> sight.marked("cnpg") || sight.replicatesAs("_cnpg_.+")),
+                    managing(
+                            "Stolon",
+                            "run stolonctl status",
+                            sight -> sight.replicatesAs("stolon_.+")),
+                    managing(
+                            "a cloud provider",
+                            "see its console",
+                            sight -> sight.marked("rds", "cloudsql", "alloydb", "azure", "aiven")),
+                    promoting(
+                            "EDB Failover Manager",
+                            "run efm cluster-status",
+                            sight -> sight.visitedBy("efm-")),
+                    promoting(
+                            "pgpool-II",
+                            "see failover_command in pgpool.conf",
+                            sight ->
+                                    sight.visitedBy("sr_check_worker")
+                                            || sight.visitedBy("health_check")
+                                            || sight.marked("pgpool_recovery")));
+
+    private static Signature managing(String name, String how, Predicate<Sight> trace) {
+        return new Signature(new LedByOther(name, how, false), trace);
+    }
+
+    private static Signature promoting(String name, String how, Predicate<Sight> trace) {
+        return new Signature(new LedByOther(name, how, true), trace);
+    }
+
+    static Optional<LedByOther> among(List<Sight> sights) {
+        return SIGNATURES.stream()
+                .filter(signature -> sights.stream().anyMatch(signature.trace()))
+                .map(Signature::manager)
+                .findFirst();
+    }
+
+    @Override
+    public boolean predictable() {
+        return false;
+    }
+
+    @Override
+    public Optional<WriteBlocker> blocksWrites(Server heir, Lineup lineup) {
+        return Lead.super
+                .blocksWrites(heir, lineup)
+                .filter(_ -> leavesSettings)
+                .map(
+                        blocker ->
+                                new WriteBlocker(
+                                        false,
+                                        "unless %s changes the setting, %s"
+                                                .formatted(name, blocker.cause()),
+                                        blocker.remedy()));
+    }
+
+    @Override
+    public String synchronousRemedy(Lineup lineup) {
+        return leavesSettings
+                ? Lead.super.synchronousRemedy(lineup)
+                : "enable synchronous replication in the settings of %s, or accept the loss"
+                        .formatted(name);
+    }
+
+    @Override
+    public String voterRemedy() {
+        return leavesSettings
+                ? Lead.super.voterRemedy()
+                : "correct the synchronous standbys in the settings of " + name;
     }
 
     @Override
     public Claim acts(Lineup lineup, List<Server> allowed, ClusterSpec spec, Notes notes) {
         notes.unknown(Defect.CLUSTER, "whether %s would fail over now: %s".formatted(name, how));
         return Claim.unknown(
-                "The cluster seems to be led by %s; whether it would do that by itself is unknown."
+                "The cluster seems to be managed by %s; whether it would fail over automatically is unknown."
                         .formatted(name));
     }
 }

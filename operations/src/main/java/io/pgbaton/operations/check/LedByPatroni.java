@@ -13,10 +13,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster that Patroni leads.
+ * A cluster that Patroni manages.
  *
- * @param state null: its API could not be asked
- * @param unasked why not
+ * @param state null: its API could not be queried
+ * @param apiProblems by member, why its API did not answer and what to do; by {@link
+ *     Defect#CLUSTER} if there is no state
  * @param guarded by the members whose own API has answered, whether their watchdog lets them lead
  * @param ttl the seconds that a dead leader's key outlives it
  * @param mostLag {@code maximum_lag_on_failover}, in bytes
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 record LedByPatroni(
         String scope,
         @Nullable PatroniState state,
-        String unasked,
+        Map<String, String> apiProblems,
         Map<String, Boolean> guarded,
         long ttl,
         long mostLag)
@@ -48,24 +49,28 @@ record LedByPatroni(
     /** As patroni/ha.py has it, in is_healthiest_node. */
     @Override
     public Optional<String> bars(Server standby) {
-        PatroniMember member = state == null ? null : state.members().get(standby.name());
-        if (!standby.sight().visitedBy(NAME)) {
-            return Optional.of("no Patroni runs there");
+        if (!runsOn(standby)) {
+            return Optional.of("has no session of Patroni");
         }
         if (state == null) {
             return Optional.empty();
         }
+        PatroniMember member = state.members().get(standby.name());
         if (member == null) {
-            return Optional.of("is no member of this Patroni cluster");
+            return Optional.of("is not among the members of this Patroni cluster");
         }
         if (!guarded.getOrDefault(member.name(), true)) {
             return Optional.of("its Patroni requires a watchdog, which does not work");
         }
         if (!member.candidate()) {
-            return Optional.of("has the tag nofailover");
+            return Optional.of("has " + member.noFailoverCause());
         }
         if (state.synchronous() && !state.sync().contains(member.name())) {
-            return Optional.of("Patroni promotes synchronous standbys only");
+            return Optional.of(
+                    (member.noSyncTag() == null
+                                    ? ""
+                                    : "has the tag " + member.noSyncTag() + ", and ")
+                            + "Patroni promotes synchronous standbys only");
         }
         Long behind = standby.behind();
         return behind != null && behind > mostLag
@@ -73,64 +78,114 @@ record LedByPatroni(
                 : Optional.empty();
     }
 
+    /** Its sessions can be given another name, so an API that answers counts too. */
+    private boolean runsOn(Server server) {
+        return server.sight().visitedBy(NAME) || guarded.containsKey(server.name());
+    }
+
+    @Override
+    public boolean leavesSettings() {
+        return state != null && !state.synchronous();
+    }
+
+    @Override
+    public boolean predictable() {
+        return state != null;
+    }
+
+    /** As patroni/ha.py has it, in process_sync_replication_prepromote. */
+    @Override
+    public Optional<WriteBlocker> blocksWrites(Server heir, Lineup lineup) {
+        if (leavesSettings()) {
+            return WriteBlocker.ofOwnSettings(
+                    heir, lineup, other -> runsOn(other) && other.streamsFromPrimaryOr(heir));
+        }
+        return WriteBlocker.worse(
+                WriteBlocker.readOnly(heir),
+                new PatroniSynchronousMode(state, lineup).blocksWrites(heir));
+    }
+
+    @Override
+    public String synchronousRemedy(Lineup lineup) {
+        return new PatroniSynchronousMode(state, lineup).remedy();
+    }
+
+    @Override
+    public String voterRemedy() {
+        return leavesSettings()
+                ? "correct synchronous_standby_names in Patroni's configuration"
+                : "check the members' tags, from which Patroni chooses the synchronous standbys";
+    }
+
     @Override
     public Claim acts(Lineup lineup, List<Server> allowed, ClusterSpec spec, Notes notes) {
         for (Server server : lineup.servers()) {
-            if (!server.sight().visitedBy(NAME)) {
+            if (!runsOn(server)) {
                 notes.add(
                         Defect.weak(
                                 server.name(),
-                                "has no session of Patroni's, which would neither promote it nor demote it: start Patroni there"));
+                                "has no session of Patroni, which can neither promote nor demote a server without one: check that Patroni is running there"));
             }
         }
         if (state == null) {
-            return unknown(
-                    notes,
-                    "since its API could not be asked (%s): name it by --patroni URL"
-                            .formatted(unasked));
+            return unknown(notes, "its API at " + apiProblems.get(Defect.CLUSTER));
         }
         String primary = lineup.primaries().getFirst().name();
         String leader = Objects.requireNonNullElse(state.leader(), primary);
         List<Defect> found = PatroniFitness.of(spec, leader, state);
         found.forEach(notes::add);
         if (state.paused()) {
-            return Claim.no("Patroni is paused, and would not do that: a person has to.");
+            return Claim.no("Patroni is paused (maintenance mode).");
         }
         if (state.leader() == null || Words.names(lineup.standbys()).contains(leader)) {
             return unknown(
                     notes,
-                    "since %s is not its leader at this moment: see patronictl list %s"
+                    "%s is not its leader at this moment; see patronictl list %s"
                             .formatted(primary, scope));
-        }
-        if (allowed.isEmpty() && !lineup.loose().isEmpty() && !new Readiness(found).isCritical()) {
-            return unknown(notes, "since no standby that it may promote could be asked");
         }
         if (allowed.isEmpty()) {
             if (!new Readiness(found).isCritical()) {
+                if (!lineup.loose().isEmpty()) {
+                    return unknown(notes, "no standby that it may promote could be queried");
+                }
                 notes.add(
                         Defect.unfit(
                                 Defect.CLUSTER,
-                                "Patroni would promote none of the standbys: mend what stands beside each of them"));
+                                "Patroni would promote none of the standbys (%s): remove the cause on one of them"
+                                        .formatted(barred(lineup))));
             }
-            return Claim.no("Patroni would promote no standby: a person has to.");
+            return Claim.no("Patroni would promote no standby.");
         }
-        if (allowed.stream()
-                .noneMatch(
-                        standby ->
-                                standby.behind() != null && guarded.containsKey(standby.name()))) {
+        return withCandidates(state, allowed, notes);
+    }
+
+    private Claim withCandidates(PatroniState known, List<Server> allowed, Notes notes) {
+        List<Server> streaming = allowed.stream().filter(one -> one.behind() != null).toList();
+        if (streaming.isEmpty()) {
             return unknown(
                     notes,
-                    "since no standby that it may promote is known to stream and has an API that answers here: see patronictl list "
+                    "no standby that it may promote is known to stream; see patronictl list "
                             + scope);
         }
+        // In quorum mode a candidate needs the votes of the other synchronous standbys.
+        List<String> needed = known.quorum() ? List.copyOf(known.sync()) : Words.names(streaming);
+        List<String> silent = needed.stream().filter(name -> !guarded.containsKey(name)).toList();
+        if (known.quorum() ? !silent.isEmpty() : silent.equals(needed)) {
+            return unknown(
+                    notes,
+                    "the API of %s at %s"
+                            .formatted(
+                                    silent.getFirst(),
+                                    apiProblems.getOrDefault(
+                                            silent.getFirst(), "its address does not answer")));
+        }
         return Claim.yes(
-                "Patroni would do that by itself in some %d s, if its own store (such as etcd) outlives that host."
+                "Patroni would promote a standby automatically after about %d s, if its configuration store (such as etcd) survives the failure."
                         .formatted(ttl));
     }
 
     private static Claim unknown(Notes notes, String why) {
-        notes.unknown(Defect.CLUSTER, "whether Patroni would fail over, " + why);
-        return Claim.unknown(
-                "Patroni leads the cluster; whether it would do that by itself is unknown.");
+        notes.unknown(Defect.CLUSTER, "whether Patroni would fail over: " + why);
+        return Claim.unknown("Whether Patroni would fail over automatically is unknown.");
     }
 }

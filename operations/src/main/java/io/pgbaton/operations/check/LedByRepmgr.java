@@ -1,28 +1,58 @@
 package io.pgbaton.operations.check;
 
+import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.operations.readiness.Defect;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster that repmgr leads. Whether its daemon promotes or only watches stands in its file
- * alone, so this never says that it would.
+ * A cluster that repmgr manages, judged by the rules of its election (repmgrd-physical.c,
+ * do_election). Whether repmgrd promotes or only monitors is in its configuration file alone, so
+ * the answer is never yes.
  *
- * @param members empty where the role may not read them
+ * @param registrations empty where the role may not read them
  * @param daemons by a server's id; absent where that is not known
+ * @param witnessesUp the names of the witnesses that answered
  */
-record LedByRepmgr(List<ClusterSpec.Node> members, Map<String, Daemon> daemons) implements Lead {
+record LedByRepmgr(
+        List<Registration> registrations, Map<String, Daemon> daemons, Set<String> witnessesUp)
+        implements Lead {
 
     /** Of its sessions, its library and its extension. */
     static final String NAME = "repmgr";
 
-    /** How repmgrd is on a server's host. */
+    /** The state of repmgrd on a server's host. */
     enum Daemon {
         RUNS,
         PAUSED,
         STOPPED
+    }
+
+    /**
+     * A row of {@code repmgr.nodes}.
+     *
+     * @param type {@code primary}, {@code standby} or {@code witness}
+     * @param upstream the name of its upstream node; empty: none
+     * @param address null if its conninfo names no host that can be reached from here
+     */
+    record Registration(
+            String name,
+            String type,
+            String upstream,
+            boolean active,
+            int priority,
+            String location,
+            @Nullable NodeAddress address) {
+
+        /** A witness is a server of its own, with none of the data. */
+        boolean witness() {
+            return type.equals("witness");
+        }
     }
 
     @Override
@@ -31,8 +61,28 @@ record LedByRepmgr(List<ClusterSpec.Node> members, Map<String, Daemon> daemons) 
     }
 
     @Override
-    public boolean leavesSettings() {
-        return true;
+    public List<ClusterSpec.Node> members() {
+        return registrations.stream()
+                .filter(node -> !node.witness())
+                .flatMap(
+                        node ->
+                                Stream.ofNullable(node.address())
+                                        .map(
+                                                at ->
+                                                        new ClusterSpec.Node(
+                                                                node.name(),
+                                                                at.host(),
+                                                                at.port(),
+                                                                "default",
+                                                                100,
+                                                                node.active()
+                                                                        && node.priority() > 0)))
+                .toList();
+    }
+
+    /** Whether repmgrd is known to run nowhere, so that repmgr is only a set of tools here. */
+    boolean idle() {
+        return !daemons.isEmpty() && daemons.values().stream().allMatch(Daemon.STOPPED::equals);
     }
 
     @Override
@@ -42,50 +92,166 @@ record LedByRepmgr(List<ClusterSpec.Node> members, Map<String, Daemon> daemons) 
             return Optional.of(
                     daemon == Daemon.PAUSED ? "its repmgrd is paused" : "no repmgrd runs there");
         }
-        boolean allowed =
-                members.isEmpty()
-                        || members.stream()
-                                .anyMatch(
-                                        member ->
-                                                member.promotable()
-                                                        && member.name().equals(standby.name()));
-        return allowed
+        if (registrations.isEmpty()) {
+            return Optional.empty();
+        }
+        return registration(standby)
+                .map(this::barred)
+                .orElse(Optional.of("is not registered in repmgr.nodes"));
+    }
+
+    private Optional<String> barred(Registration standby) {
+        if (!standby.active()) {
+            return Optional.of("is registered as inactive");
+        }
+        if (standby.priority() <= 0) {
+            return Optional.of("has priority " + standby.priority());
+        }
+        return primary().flatMap(primary -> barredByTopology(standby, primary));
+    }
+
+    private Optional<String> barredByTopology(Registration standby, Registration primary) {
+        if (!standby.upstream().isEmpty() && !standby.upstream().equals(primary.name())) {
+            return Optional.of("is registered as a cascading standby of " + standby.upstream());
+        }
+        return sharesLocation(voters(primary), primary)
                 ? Optional.empty()
-                : Optional.of("is not registered as active with a priority above 0");
+                : Optional.of(
+                        "no standby or witness is in the primary's location '%s'"
+                                .formatted(primary.location()));
+    }
+
+    /** repmgr gives a standby its node name as application_name. */
+    private Optional<Registration> registration(Server standby) {
+        return Stream.of(standby.name(), standby.sight().streamsAs())
+                .flatMap(name -> registrations.stream().filter(node -> node.name().equals(name)))
+                .findFirst();
+    }
+
+    private Optional<Registration> primary() {
+        return registrations.stream()
+                .filter(node -> node.type().equals("primary") && node.active())
+                .findFirst();
+    }
+
+    /** The standbys and witnesses that take part in an election. */
+    private List<Registration> voters(Registration primary) {
+        return registrations.stream()
+                .filter(node -> node.active() && node.upstream().equals(primary.name()))
+                .toList();
+    }
+
+    private static boolean sharesLocation(List<Registration> voters, Registration primary) {
+        return voters.stream().anyMatch(voter -> voter.location().equals(primary.location()));
+    }
+
+    /** A standby follows the new primary only if its repmgrd is running. */
+    @Override
+    public Optional<WriteBlocker> blocksWrites(Server heir, Lineup lineup) {
+        return WriteBlocker.ofOwnSettings(
+                heir,
+                lineup,
+                other ->
+                        daemons.get(heir.sight().id()) != Daemon.RUNS
+                                || other.streamsFrom(heir)
+                                || (other.streamsFromPrimaryOr(heir)
+                                        && daemons.getOrDefault(other.sight().id(), Daemon.RUNS)
+                                                == Daemon.RUNS));
     }
 
     @Override
     public Claim acts(Lineup lineup, List<Server> allowed, ClusterSpec spec, Notes notes) {
-        for (Server standby : lineup.standbys()) {
-            switch (daemons.get(standby.sight().id())) {
-                case STOPPED ->
-                        notes.add(
-                                Defect.weak(
-                                        standby.name(),
-                                        "no repmgrd runs there, so it would neither be promoted nor follow the next primary: start it"));
-                case PAUSED ->
-                        notes.add(
-                                Defect.weak(
-                                        standby.name(),
-                                        "its repmgrd is paused: repmgr service unpause"));
-                case null ->
-                        notes.unknown(
-                                standby.name(),
-                                "whether repmgrd runs there, is paused, or may promote it, since schema repmgr may not be read: check as repmgr's role, or see repmgr service status");
-                case RUNS -> {}
-            }
+        lineup.standbys().forEach(standby -> noteDaemon(standby, notes));
+        Optional<Registration> primary = primary();
+        boolean isolated = primary.filter(one -> !sharesLocation(voters(one), one)).isPresent();
+        if ((allowed.isEmpty() && lineup.loose().isEmpty()) || isolated) {
+            return promotesNone(lineup, isolated, notes);
         }
-        if (allowed.isEmpty() && lineup.loose().isEmpty()) {
+        String doubt = primary.flatMap(one -> absentVoters(one, lineup, notes)).orElse("");
+        notes.unknown(
+                Defect.CLUSTER,
+                "whether repmgrd promotes or only monitors: check that each repmgr.conf has failover=automatic, and a promote_command that works");
+        return Claim.unknown(
+                "repmgr manages the cluster; whether it would fail over automatically is unknown, since only its configuration files show that%s."
+                        .formatted(doubt));
+    }
+
+    private Claim promotesNone(Lineup lineup, boolean isolated, Notes notes) {
+        if (isolated && !lineup.alone()) {
             notes.add(
                     Defect.weak(
                             Defect.CLUSTER,
-                            "repmgrd would promote none of the standbys, so writes would stop until a person does: mend what stands beside each of them"));
-            return Claim.no("repmgr is set up, but would promote no standby: a person has to.");
+                            "repmgrd promotes a standby only if a standby or witness is in the primary's location '%s', and none is: register a witness there, or correct location in repmgr.conf and register the nodes again"
+                                    .formatted(primary().orElseThrow().location())));
+        } else if (!lineup.alone()) {
+            notes.add(
+                    Defect.weak(
+                            Defect.CLUSTER,
+                            "repmgrd would promote none of the standbys (%s): remove the cause on one of them"
+                                    .formatted(barred(lineup))));
+        }
+        if (!idle()) {
+            return Claim.no("repmgr is set up, but would promote no standby.");
         }
         notes.unknown(
                 Defect.CLUSTER,
-                "whether repmgrd promotes or only watches: see that each repmgr.conf has failover=automatic, and a promote_command that works");
+                "whether another program, such as pgpool-II or Pacemaker, promotes in place of repmgrd: check the hosts");
         return Claim.unknown(
-                "repmgr leads the cluster; whether it would do that by itself is unknown, since only its files say so.");
+                "repmgr is set up, but would promote no standby, since repmgrd is not running; whether another program would is unknown.");
+    }
+
+    /** An election needs more than half of the voters, and one in the primary's location. */
+    private Optional<String> absentVoters(Registration primary, Lineup lineup, Notes notes) {
+        List<Registration> voters = voters(primary);
+        List<Registration> present = voters.stream().filter(one -> isUp(one, lineup)).toList();
+        if (2 * present.size() > voters.size() && sharesLocation(present, primary)) {
+            return Optional.empty();
+        }
+        String absent =
+                Words.list(
+                        voters.stream()
+                                .filter(voter -> !present.contains(voter))
+                                .map(Registration::name)
+                                .toList(),
+                        "and");
+        notes.add(
+                Defect.weak(
+                        Defect.CLUSTER,
+                        "%s could not be reached, and repmgrd promotes a standby only if it can reach %s: start what is down, or unregister what is gone for good"
+                                .formatted(
+                                        absent,
+                                        sharesLocation(present, primary)
+                                                ? "more than half of the active standbys and witnesses"
+                                                : "a standby or witness in the primary's location")));
+        return Optional.of(
+                "; it would not if the standbys cannot reach %s either".formatted(absent));
+    }
+
+    private boolean isUp(Registration voter, Lineup lineup) {
+        return witnessesUp.contains(voter.name())
+                || lineup.standbys().stream()
+                        .anyMatch(one -> registration(one).equals(Optional.of(voter)))
+                || lineup.loose().stream()
+                        .anyMatch(one -> one.sender().name().equals(voter.name()));
+    }
+
+    private void noteDaemon(Server standby, Notes notes) {
+        switch (daemons.get(standby.sight().id())) {
+            case STOPPED ->
+                    notes.add(
+                            Defect.weak(
+                                    standby.name(),
+                                    "no repmgrd runs there, so repmgr would neither promote it nor point it at the next primary: start repmgrd"));
+            case PAUSED ->
+                    notes.add(
+                            Defect.weak(
+                                    standby.name(),
+                                    "its repmgrd is paused: repmgr service unpause"));
+            case null ->
+                    notes.unknown(
+                            standby.name(),
+                            "whether repmgrd runs there, is paused, or may promote it, since schema repmgr may not be read: check as repmgr's role, or see repmgr service status");
+            case RUNS -> {}
+        }
     }
 }

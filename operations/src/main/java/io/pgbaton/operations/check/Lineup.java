@@ -3,6 +3,7 @@ package io.pgbaton.operations.check;
 import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.cluster.access.UnixSockets;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Hosts;
 import java.util.ArrayList;
@@ -35,9 +36,16 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
         List<Server> servers = new ArrayList<>();
         for (Sight sight : own) {
             String name =
-                    names(sights, members, sight).filter(taken::add).findFirst().orElseThrow();
-            servers.add(
-                    new Server(name, sight, streams.of().get(sight.id()), behind(streams, sight)));
+                    names(sights, streams, members, sight)
+                            .filter(taken::add)
+                            .findFirst()
+                            .orElseThrow();
+            Streams.Flow stream = streams.of().get(sight.id());
+            List<Streams.Flow> possible =
+                    stream == null
+                            ? List.of()
+                            : streams.ambiguous().getOrDefault(sight.id(), List.of(stream));
+            servers.add(new Server(name, sight, stream, possible, behind(sights, streams, sight)));
         }
         servers.sort(
                 Comparator.comparing((Server server) -> server.sight().standby())
@@ -62,27 +70,62 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
 
     /** The best first; the last is nobody else's. */
     private static Stream<String> names(
-            Sights sights, List<ClusterSpec.Node> members, Sight sight) {
-        Sight.Receiver receiver = sight.receiver();
-        String streamsAs = receiver == null ? "" : receiver.name();
+            Sights sights, Streams streams, List<ClusterSpec.Node> members, Sight sight) {
+        String streamsAs = ownStreamName(sights, sight);
+        List<NodeAddress> aliases = aliases(sights, streams, sight);
         List<String> names = new ArrayList<>();
         for (ClusterSpec.Node member : members) {
-            String id = sights.ids().get(ConnectionString.at(member.host(), member.port()));
-            if (id == null ? member.name().equals(streamsAs) : id.equals(sight.id())) {
+            NodeAddress listed = ConnectionString.at(member.host(), member.port());
+            String id = sights.ids().get(listed);
+            if (id == null
+                    ? member.name().equals(streamsAs) || aliases.contains(listed)
+                    : id.equals(sight.id())) {
                 names.add(member.name());
             }
         }
         NodeAddress address = sight.address();
-        if (ServerAddress.literal(address.host())
+        boolean socket = UnixSockets.isDirectory(address.host());
+        boolean numeric =
+                ServerAddress.literal(address.host()) && address.node().contains(address.host());
+        if ((socket || numeric)
                 && !List.of("", "walreceiver", sight.clusterName()).contains(streamsAs)) {
             names.add(streamsAs);
+        }
+        if (socket) {
+            aliases.stream().filter(at -> isRemote(at.host())).forEach(at -> names.add(at.node()));
+            names.add(ConnectionString.at("localhost", address.port()).node());
         }
         names.add(address.node());
         names.add(address.toString());
         return names.stream();
     }
 
-    private static @Nullable Long behind(Streams streams, Sight sight) {
+    /** A standby's {@code application_name}; empty if another standby uses it too. */
+    private static String ownStreamName(Sights sights, Sight sight) {
+        String name = sight.streamsAs();
+        long receivers = sights.all().stream().filter(one -> one.streamsAs().equals(name)).count();
+        long senders =
+                sights.all().stream()
+                        .flatMap(one -> one.senders().stream())
+                        .filter(sender -> sender.standby() && sender.name().equals(name))
+                        .count();
+        return Math.max(receivers, senders) > 1 ? "" : name;
+    }
+
+    /** The addresses at which standbys stream from this server. */
+    private static List<NodeAddress> aliases(Sights sights, Streams streams, Sight sight) {
+        List<NodeAddress> aliases = new ArrayList<>();
+        for (Sight standby : sights.all()) {
+            Streams.Flow flow = streams.of().get(standby.id());
+            Sight.Receiver receiver = standby.receiver();
+            if (flow != null && receiver != null && flow.upstream().id().equals(sight.id())) {
+                aliases.add(ConnectionString.at(receiver.host(), receiver.port()));
+            }
+        }
+        return aliases;
+    }
+
+    private static @Nullable Long behind(Sights sights, Streams streams, Sight sight) {
         long behind = 0;
         Sight at = sight;
         // Standbys may stream from each other in a circle.
@@ -91,10 +134,18 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
             if (flow == null || hops > streams.of().size()) {
                 return null;
             }
-            behind += flow.sender().behind();
+            behind +=
+                    streams.ambiguous().containsKey(at.id())
+                            ? Math.max(0, flow.upstream().position() - sights.positions().of(at))
+                            : flow.sender().behind();
             at = flow.upstream();
         }
         return behind;
+    }
+
+    /** Whether no standby is known, not even one that could not be queried. */
+    boolean alone() {
+        return standbys().isEmpty() && loose.isEmpty();
     }
 
     /** One, where all is well. */
@@ -125,7 +176,7 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
                 .flatMap(hosts -> hosts)
                 .filter(Lineup::isRemote)
                 .findFirst()
-                .orElse(reached);
+                .orElse(UnixSockets.isDirectory(reached) ? "localhost" : reached);
     }
 
     /** The hosts that standbys elsewhere stream from it by. */

@@ -1,7 +1,6 @@
 package io.pgbaton.operations.check;
 
 import io.pgbaton.operations.readiness.Defect;
-import io.pgbaton.operations.readiness.Lag;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,9 +14,11 @@ final class Loss {
     private final Lineup lineup;
     private final Sight primary;
     private final String name;
+    private final Lead lead;
     private final Notes notes;
 
-    Loss(Lineup lineup, Server primary, Notes notes) {
+    Loss(Lineup lineup, Server primary, Lead lead, Notes notes) {
+        this.lead = lead;
         this.lineup = lineup;
         this.primary = primary.sight();
         this.name = primary.name();
@@ -42,7 +43,8 @@ final class Loss {
         unlogged(databases);
         if (heirs.isEmpty()) {
             return lineup.loose().isEmpty()
-                    ? Claim.yes("All that no backup, archive or other copy has would be lost.")
+                    ? Claim.yes(
+                            "Whatever is not in a backup, a WAL archive or another copy would be lost.")
                     : Claim.unknown("What could be lost is unknown.");
         }
         if (primary.commits().alone()) {
@@ -50,36 +52,51 @@ final class Loss {
         }
         if (primary.commits().level() == null) {
             return unknown(
-                    "the role or the database of this check has a synchronous_commit of its own, which hides the server's: check as another role, or in another database");
+                    "the role, the database or the options of this check have a synchronous_commit of its own, which hides the server's: check as another role, or in another database");
+        }
+        List<Sight.Sender> others =
+                acknowledging.stream().filter(sender -> !isOfAnHeir(sender, heirs)).toList();
+        // Each commit is on so many of them: one is an heir where the others are too few.
+        if (others.size() >= primary.commits().names().needed()) {
+            return elsewhere(others, heirs);
         }
         List<Server> holders =
                 heirs.stream()
                         .filter(
                                 heir ->
                                         acknowledging.stream()
-                                                .anyMatch(sender -> heir.has(primary, sender)))
+                                                .filter(sender -> !others.contains(sender))
+                                                .anyMatch(sender -> heir.mayHave(primary, sender)))
                         .toList();
-        List<Sight.Sender> others =
-                acknowledging.stream()
-                        .filter(
-                                sender ->
-                                        holders.stream()
-                                                .noneMatch(holder -> holder.has(primary, sender)))
-                        .toList();
-        // Each commit is on so many of them: one is a holder where the others are too few.
-        if (others.size() >= primary.commits().names().needed()) {
-            return elsewhere(others, heirs);
-        }
-        // One that is away may be the only one to have an older commit.
-        Long least = least(holders);
-        boolean current =
-                acknowledging.stream()
-                        .anyMatch(sender -> sender.current() && !others.contains(sender));
-        if (least == null || least > Lag.MOST || (!away.isEmpty() && !current)) {
+        // An older commit may be only on a standby that was synchronous then.
+        if (holders.stream().noneMatch(this::isCurrent)) {
             return unknown(
-                    "the standbys that commits wait for are away or far behind: check again once all have caught up");
+                    "the synchronous standbys do not have all of the primary's WAL: check again once they have caught up");
         }
         return synchronous(holders, heirs, databases);
+    }
+
+    /** Whether the stream is known to end at one of the heirs, if not at which. */
+    private boolean isOfAnHeir(Sight.Sender sender, List<Server> heirs) {
+        List<Server> owners = owners(sender);
+        return !owners.isEmpty()
+                && heirs.containsAll(owners)
+                && (!isAmbiguous(sender)
+                        || lineup.loose().stream()
+                                .noneMatch(flow -> flow.sender().name().equals(sender.name())));
+    }
+
+    private List<Server> owners(Sight.Sender sender) {
+        return lineup.standbys().stream().filter(one -> one.mayHave(primary, sender)).toList();
+    }
+
+    private boolean isAmbiguous(Sight.Sender sender) {
+        return owners(sender).stream().anyMatch(owner -> owner.possible().size() > 1);
+    }
+
+    /** Whether its own WAL position has reached the primary's, which was read earlier. */
+    private boolean isCurrent(Server standby) {
+        return lineup.sights().positions().of(standby.sight()) >= primary.position();
     }
 
     private void waiting(int acknowledging, List<String> away) {
@@ -89,11 +106,12 @@ final class Loss {
             notes.add(
                     Defect.urgent(
                             name,
-                            "confirms no commit now, since each waits for %s and %d can answer%s: start the standbys, or correct synchronous_standby_names"
+                            "confirms no commit now, since each waits for %s and %d can answer%s: start the standbys, or %s"
                                     .formatted(
                                             Words.count(needed, "standby"),
                                             acknowledging,
-                                            missing)));
+                                            missing,
+                                            lead.voterRemedy())));
         }
     }
 
@@ -130,31 +148,34 @@ final class Loss {
                     Defect.weak(
                             name,
                             "confirms commits that no standby has yet, and a failover loses them: "
-                                    + cure()));
+                                    + lead.synchronousRemedy(lineup)));
         }
         return Claim.yes(
                 "The last confirmed commits could be lost, since %s waits for no standby%s."
                         .formatted(name, lacks(heirs)));
     }
 
-    private String cure() {
-        return primary.visitedBy(LedByPatroni.NAME)
-                ? "patronictl edit-config --set synchronous_mode=true"
-                : "set synchronous_standby_names = 'ANY 1 (...)' with two standbys or more, or accept the loss";
-    }
-
     private Claim elsewhere(List<Sight.Sender> others, List<Server> heirs) {
         String who = Words.list(others.stream().map(Sight.Sender::told).toList(), "and");
+        if (others.stream().anyMatch(this::isAmbiguous)) {
+            return unknown(
+                    "several standbys stream as %s, and neither their addresses nor their WAL positions show which one is synchronous: give each its own application_name"
+                            .formatted(
+                                    others.stream()
+                                            .filter(this::isAmbiguous)
+                                            .findFirst()
+                                            .orElseThrow()
+                                            .name()));
+        }
         if (lineup.loose().stream().anyMatch(flow -> others.contains(flow.sender()))) {
             return unknown(
-                    "commits are confirmed by %s, which could not be asked: name it in host="
-                            .formatted(who));
+                    "commits are confirmed by %s, which could not be queried".formatted(who));
         }
         notes.loss(
                 Defect.weak(
                         name,
-                        "confirms commits that only %s has, which would not take over: name only standbys that can in synchronous_standby_names"
-                                .formatted(who)));
+                        "confirms commits that only %s has, which would not take over: make it fit to take over, or %s"
+                                .formatted(who, lead.voterRemedy())));
         return Claim.yes(
                 "The last confirmed commits could be lost, since %s does not wait for a standby that would take over%s."
                         .formatted(name, lacks(heirs)));
@@ -162,7 +183,9 @@ final class Loss {
 
     private Claim synchronous(List<Server> holders, List<Server> heirs, Databases databases) {
         long acknowledging = primary.senders().stream().filter(Sight.Sender::acknowledges).count();
-        boolean eachHasAll = acknowledging <= primary.commits().names().needed();
+        boolean eachHasAll =
+                acknowledging <= primary.commits().names().needed()
+                        && holders.stream().allMatch(one -> one.synchronous() && isCurrent(one));
         String condition = "";
         if (holders.size() > 1 && !eachHasAll) {
             condition =

@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The servers that there are signs of, and that could not be asked. Pure. */
+/** The servers that there are signs of, and that could not be queried. Pure. */
 final class Missing {
 
     private Missing() {}
@@ -25,7 +25,7 @@ final class Missing {
             String why = sights.unreached().get(address);
             if (why != null) {
                 told.add(address.host());
-                notes.unknown(address.node(), "what it is, since it could not be asked: " + why);
+                notes.unknown(address.node(), "what it is, since it could not be queried: " + why);
             }
         }
         List<String> present = Words.names(lineup.servers());
@@ -36,7 +36,7 @@ final class Missing {
                 told.add(member.host());
                 notes.unknown(
                         member.name(),
-                        "what it is, since it could not be asked at %s: %s"
+                        "what it is, since it could not be queried at %s: %s"
                                 .formatted(address.node(), why));
             }
         }
@@ -51,16 +51,27 @@ final class Missing {
                                 notes.add(
                                         Defect.weak(
                                                 other.address().node(),
-                                                "is no copy of this cluster, and was left out: correct host=, or check it alone")));
+                                                "is no copy of this cluster, and was left out: correct the list of hosts, or check it alone")));
         lineup.primaries().forEach(primary -> signs(primary, lineup, notes));
     }
 
     private static String loose(Lineup lineup, Streams.Flow flow) {
-        NodeAddress tried = Sights.guesses(flow.upstream(), flow.sender()).getFirst();
-        String why =
-                lineup.sights().unreached().getOrDefault(tried, "another server answers there");
-        return "whether the standby %s could take over, which streams from %s and could not be asked at %s (%s): name it in host= and port="
-                .formatted(flow.sender().told(), lineup.name(flow.upstream()), tried.node(), why);
+        Sights sights = lineup.sights();
+        List<NodeAddress> guesses = Sights.guesses(flow.upstream(), flow.sender());
+        NodeAddress tried =
+                guesses.stream()
+                        .filter(sights.rejected()::contains)
+                        .findFirst()
+                        .orElse(guesses.getFirst());
+        return "whether the standby %s could take over, which streams from %s and could not be queried at %s (%s): %s"
+                .formatted(
+                        flow.sender().told(),
+                        lineup.name(flow.upstream()),
+                        tried.node(),
+                        sights.unreached().getOrDefault(tried, "another server answers there"),
+                        sights.rejected().contains(tried)
+                                ? "make that login work (a password comes from -W, PGPASSWORD or ~/.pgpass), or add the standby's proper name and port to the hosts"
+                                : "add its address and port to the hosts");
     }
 
     /** A standby that is down streams from nobody, and is found by what was left for it. */
@@ -76,7 +87,9 @@ final class Missing {
                         .filter(
                                 slot ->
                                         !slot.active()
-                                                && !sight.logicalSlots().contains(slot.name()))
+                                                && !sight.logicalSlots()
+                                                        .names()
+                                                        .contains(slot.name()))
                         .map(KeptWal.Slot::name)
                         .filter(slot -> !present.contains(slot))
                         .toList();

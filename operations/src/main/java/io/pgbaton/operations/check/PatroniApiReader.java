@@ -2,24 +2,28 @@ package io.pgbaton.operations.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.cluster.access.UnixSockets;
 import io.pgbaton.cluster.store.Json;
-import io.pgbaton.cluster.tls.TlsFiles;
+import io.pgbaton.cluster.tls.CertificateFlaw;
 import io.pgbaton.connect.http.BoundedHttp;
 import io.pgbaton.operations.patroni.PatroniMember;
 import io.pgbaton.operations.patroni.PatroniState;
+import io.pgbaton.operations.readiness.Defect;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import javax.net.ssl.SSLException;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/** Asks Patroni's REST API what it shows to anybody; sends no password, and changes nothing. */
+/** Reads the cluster's state from Patroni's REST API, with GET requests only. */
 final class PatroniApiReader {
 
     private static final int USUAL_PORT = 8008;
@@ -31,121 +35,191 @@ final class PatroniApiReader {
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
+    /**
+     * The result of a first request.
+     *
+     * @param api the address with the scheme that it turned out to use
+     * @param problem null: a member of this cluster answered
+     * @param listening whether anything accepted the connection
+     */
+    private record Greeting(ServerAddress api, @Nullable String problem, boolean listening) {}
+
     private final BoundedHttp http;
+    private final PatroniAccess access;
     private final Sight any;
     private final Map<String, Boolean> guarded = new ConcurrentHashMap<>();
 
-    private PatroniApiReader(BoundedHttp http, Sight any) {
+    private PatroniApiReader(BoundedHttp http, PatroniAccess access, Sight any) {
         this.http = http;
+        this.access = access;
         this.any = any;
     }
 
     /**
-     * Asks.
-     *
-     * @param sights the servers that have a session of Patroni's; one at least, and the primary
-     *     first, since a standby cluster has a Patroni of its own
-     * @param named its API; null: at the usual port of their hosts
+     * @param sights the servers that Patroni may run; at least one, and the primary first, since a
+     *     standby cluster has a Patroni of its own
      */
-    static LedByPatroni read(List<Sight> sights, @Nullable ServerAddress named) {
+    static LedByPatroni read(List<Sight> sights, PatroniAccess access) {
+        String scheme = access.secured() ? "https" : "http";
         List<ServerAddress> apis =
-                named != null
-                        ? List.of(named)
+                access.url() != null
+                        ? List.of(access.url())
                         : sights.stream()
-                                .map(
-                                        sight ->
-                                                new ServerAddress(
-                                                        "http",
-                                                        null,
-                                                        sight.address().host(),
-                                                        USUAL_PORT,
-                                                        ""))
+                                .flatMap(PatroniApiReader::hosts)
                                 .distinct()
+                                .map(host -> new ServerAddress(scheme, null, host, USUAL_PORT, ""))
                                 .toList();
-        try (BoundedHttp http = new BoundedHttp(TlsFiles.NONE.context(), PATIENCE)) {
-            return new PatroniApiReader(http, sights.getFirst()).ask(apis);
+        try (BoundedHttp http = new BoundedHttp(access.tls().context(), PATIENCE)) {
+            return new PatroniApiReader(http, access, sights.getFirst()).ask(apis);
         }
     }
 
-    /** The first that answers tells of the cluster, and each member of itself. */
+    /** A socket does not show its server's address, and the API may not listen on loopback. */
+    private static Stream<String> hosts(Sight sight) {
+        if (!UnixSockets.isDirectory(sight.address().host())) {
+            return Stream.of(sight.address().host());
+        }
+        return Stream.concat(
+                Stream.of("localhost"),
+                sight.senders().stream()
+                        .filter(Sight.Sender::standby)
+                        .flatMap(sender -> Stream.ofNullable(sender.address())));
+    }
+
+    /** The first API that answers describes the cluster, and each member describes itself. */
     private LedByPatroni ask(List<ServerAddress> apis) {
-        Map<ServerAddress, String> causes = Visits.each(apis, apis.size(), one -> greet(one, ""));
-        ServerAddress api =
-                apis.stream().filter(one -> "".equals(causes.get(one))).findFirst().orElse(null);
-        if (api == null) {
-            return unasked(apis.getFirst() + " " + causes.get(apis.getFirst()));
+        List<Greeting> greetings =
+                List.copyOf(Visits.each(apis, apis.size(), one -> greet(one, "")).values());
+        Greeting best =
+                Stream.concat(
+                                greetings.stream().filter(one -> one.problem() == null),
+                                greetings.stream().filter(Greeting::listening))
+                        .findFirst()
+                        .orElse(greetings.getFirst());
+        if (best.problem() != null) {
+            return unasked(best.api() + " " + best.problem());
         }
         try {
-            JsonNode config = get(api, "/config");
-            PatroniState state = PatroniState.ofApi(get(api, "/cluster"), config);
-            List<PatroniMember> rest =
-                    state.members().values().stream()
-                            .filter(member -> !guarded.containsKey(member.name()))
-                            .toList();
-            Visits.each(rest, rest.size() + 1, member -> greet(member.api(), member.name()));
+            JsonNode config = get(best.api(), "/config");
+            PatroniState state = PatroniState.ofApi(get(best.api(), "/cluster"), config);
             return new LedByPatroni(
                     any.clusterName(),
                     state,
-                    "",
+                    greetMembers(state),
                     Map.copyOf(guarded),
                     config.path("ttl").asLong(USUAL_TTL),
                     config.path("maximum_lag_on_failover").asLong(USUAL_LAG));
         } catch (IOException e) {
-            return unasked(api + " " + e.getMessage());
+            return unasked(best.api() + " " + e.getMessage());
         }
     }
 
+    /** Returns, for each member whose API does not answer, why not. */
+    private Map<String, String> greetMembers(PatroniState state) {
+        List<PatroniMember> rest =
+                state.members().values().stream()
+                        .filter(member -> !guarded.containsKey(member.name()))
+                        .toList();
+        Map<String, String> problems = new HashMap<>();
+        Visits.each(rest, rest.size() + 1, member -> greet(member.api(), member.name()))
+                .forEach(
+                        (member, greeting) -> {
+                            if (greeting.problem() != null) {
+                                problems.put(
+                                        member.name(), greeting.api() + " " + greeting.problem());
+                            }
+                        });
+        return problems;
+    }
+
     /**
-     * Notes what a member says of itself.
+     * Records what a member reports about itself. An API that listens but does not answer HTTP is
+     * tried with HTTPS.
      *
-     * @param member its name, which older versions do not say
-     * @return why it cannot be asked; empty where it can
+     * @param member its name, which older versions do not report
      */
-    private String greet(ServerAddress api, String member) {
+    private Greeting greet(ServerAddress api, String member) {
         try {
             JsonNode own = get(api, "/patroni");
             // A host may have members of several clusters.
             if (!own.path("database_system_identifier").asText().equals(any.system())) {
-                return "is not of this cluster";
+                return new Greeting(
+                        api, "does not belong to this cluster; " + access.addressAdvice(api), true);
             }
             guarded.put(
                     own.path("patroni").path("name").asText(member),
                     !own.path("watchdog_failed").asBoolean());
-            return "";
+            return new Greeting(api, null, true);
         } catch (IOException e) {
-            return String.valueOf(e.getMessage());
+            Throwable cause = e.getCause();
+            boolean listening =
+                    !(cause instanceof ConnectException || cause instanceof HttpTimeoutException);
+            if (listening && cause instanceof IOException && api.scheme().equals("http")) {
+                ServerAddress https =
+                        new ServerAddress("https", api.login(), api.host(), api.port(), api.rest());
+                if (speaksTls(https)) {
+                    return greet(https, member);
+                }
+            }
+            return new Greeting(api, e.getMessage(), listening);
+        }
+    }
+
+    private boolean speaksTls(ServerAddress https) {
+        try {
+            get(https, "/patroni");
+            return true;
+        } catch (IOException e) {
+            return e.getCause() == null
+                    || (e.getCause() instanceof SSLHandshakeException handshake
+                            && CertificateFlaw.words(handshake) != null);
         }
     }
 
     private LedByPatroni unasked(String why) {
-        return new LedByPatroni(any.clusterName(), null, why, Map.of(), USUAL_TTL, USUAL_LAG);
+        return new LedByPatroni(
+                any.clusterName(),
+                null,
+                Map.of(Defect.CLUSTER, why),
+                Map.of(),
+                USUAL_TTL,
+                USUAL_LAG);
     }
 
+    /**
+     * @throws IOException with a cause only if no HTTP response arrived
+     */
     private JsonNode get(ServerAddress api, String path) throws IOException {
         HttpResponse<byte[]> answer;
         try {
             answer = http.send(api.at(path), request -> request, PATIENCE).get();
         } catch (ExecutionException e) {
-            throw new IOException(
-                    switch (e.getCause()) {
-                        case ConnectException _ -> "refuses connections";
-                        case SSLException _ ->
-                                "has no certificate that this host trusts, or wants one";
-                        case null, default ->
-                                "does not answer in " + api.scheme().toUpperCase(Locale.ROOT);
-                    },
-                    e);
+            throw new IOException(access.explain(api, e.getCause()), e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("was not waited for", e);
         }
         if (answer.statusCode() != 200) {
-            throw new IOException("answers %s with %d".formatted(path, answer.statusCode()));
+            throw new IOException(
+                    "answers %s with HTTP status %d; %s"
+                            .formatted(
+                                    path, answer.statusCode(), advice(api, answer.statusCode())));
         }
         try {
             return Json.mapper().readTree(answer.body());
-        } catch (IOException e) {
-            throw new IOException("is no Patroni", e);
+        } catch (IOException _) {
+            throw new IOException("is not Patroni's API; " + access.addressAdvice(api));
         }
+    }
+
+    private String advice(ServerAddress api, int status) {
+        if (status == 401 || status == 403) {
+            return api.login() == null
+                    ? "if it needs a login, write user:password@ in the URL"
+                    : "check the login in the URL";
+        }
+        return status >= 500
+                ? "see Patroni's log: it may have lost its configuration store (DCS)"
+                : access.addressAdvice(api);
     }
 }

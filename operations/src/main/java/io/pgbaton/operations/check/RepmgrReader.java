@@ -3,7 +3,7 @@ package io.pgbaton.operations.check;
 import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.Keywords;
 import io.pgbaton.cluster.access.NodeAddress;
-import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.access.UnixSockets;
 import io.pgbaton.connect.node.Rows;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads what repmgr has in its database; changes nothing. */
 final class RepmgrReader {
@@ -25,9 +29,11 @@ final class RepmgrReader {
     private static final String DAEMON =
             "select repmgr.repmgrd_is_running() as runs, repmgr.repmgrd_is_paused() as paused";
 
-    /** A witness is a server of its own, with none of the data. */
     private static final String NODES =
-            "select node_name, conninfo, active and priority > 0 as promotable from repmgr.nodes where type <> 'witness' order by node_id";
+            """
+            select n.node_name as name, n.type, coalesce(u.node_name, '') as upstream, n.active, n.priority, n.location, n.conninfo
+              from repmgr.nodes n left join repmgr.nodes u on u.node_id = n.upstream_node_id order by n.node_id\
+            """;
 
     private final Visits visits;
 
@@ -62,41 +68,74 @@ final class RepmgrReader {
                 .map(database -> new RepmgrReader(visits, database));
     }
 
-    /** Those that are registered, as this server has them; none where that may not be read. */
-    List<ClusterSpec.Node> members(Sight sight) {
-        List<ClusterSpec.Node> members = new ArrayList<>();
-        Rows rows = ask(sight, NODES).orElse(new Rows(List.of(), List.of()));
-        for (int row = 0; row < rows.size(); row++) {
-            String name = String.valueOf(rows.get(row, "node_name"));
-            NodeAddress at = address(String.valueOf(rows.get(row, "conninfo")), sight);
-            members.add(
-                    new ClusterSpec.Node(
-                            name,
-                            at.host(),
-                            at.port(),
-                            "default",
-                            100,
-                            "t".equals(rows.get(row, "promotable"))));
-        }
-        return members;
+    /**
+     * Reads the registered nodes, and finds the servers among them that were not seen yet.
+     *
+     * @param first whose copy of the table is read
+     */
+    LedByRepmgr read(Sight first, Discovery discovery) {
+        List<LedByRepmgr.Registration> nodes = registrations(first);
+        Sights sights =
+                discovery.from(
+                        nodes.stream()
+                                .filter(node -> !node.witness())
+                                .flatMap(node -> Stream.ofNullable(node.address()))
+                                .toList());
+        Set<String> witnesses =
+                nodes.stream()
+                        .filter(node -> node.witness() && node.active() && isUp(node.address()))
+                        .map(LedByRepmgr.Registration::name)
+                        .collect(Collectors.toSet());
+        return new LedByRepmgr(nodes, daemons(Lineup.own(sights)), witnesses);
     }
 
-    private static NodeAddress address(String conninfo, Sight beside) {
+    /** A witness has roles of its own, so a rejected login shows that it is running too. */
+    private boolean isUp(@Nullable NodeAddress witness) {
+        if (witness == null) {
+            return false;
+        }
+        Visits.Answer<Boolean> answer = visits.at(witness, database, _ -> true);
+        return answer.value() != null || answer.rejected();
+    }
+
+    /** None where the table may not be read. */
+    private List<LedByRepmgr.Registration> registrations(Sight sight) {
+        List<LedByRepmgr.Registration> nodes = new ArrayList<>();
+        Rows rows = ask(sight, NODES).orElse(new Rows(List.of(), List.of()));
+        for (int row = 0; row < rows.size(); row++) {
+            nodes.add(
+                    new LedByRepmgr.Registration(
+                            String.valueOf(rows.get(row, "name")),
+                            String.valueOf(rows.get(row, "type")),
+                            String.valueOf(rows.get(row, "upstream")),
+                            "t".equals(rows.get(row, "active")),
+                            Integer.parseInt(String.valueOf(rows.get(row, "priority"))),
+                            String.valueOf(rows.get(row, "location")),
+                            address(String.valueOf(rows.get(row, "conninfo")), sight)));
+        }
+        return nodes;
+    }
+
+    /** Null if only a service file on the cluster's hosts has the address. */
+    private static @Nullable NodeAddress address(String conninfo, Sight beside) {
         Map<String, String> said;
         try {
             said = Keywords.of(conninfo);
         } catch (IllegalArgumentException e) {
-            said = Map.of();
+            return null;
         }
-        String host = said.getOrDefault("hostaddr", said.getOrDefault("host", "/"));
+        String host = said.getOrDefault("hostaddr", said.getOrDefault("host", ""));
+        if (host.isEmpty() && said.containsKey("service")) {
+            return null;
+        }
         String port = said.getOrDefault("port", "");
         return ConnectionString.at(
-                host.startsWith("/") ? beside.address().host() : host,
+                host.isEmpty() || UnixSockets.isDirectory(host) ? beside.address().host() : host,
                 port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : ConnectionString.USUAL_PORT);
     }
 
     /** By a server's id, where it can be told. */
-    Map<String, LedByRepmgr.Daemon> daemons(List<Sight> sights) {
+    private Map<String, LedByRepmgr.Daemon> daemons(List<Sight> sights) {
         Map<String, LedByRepmgr.Daemon> daemons = new HashMap<>();
         Visits.each(sights, sights.size(), this::daemon)
                 .forEach(

@@ -4,6 +4,7 @@ import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.operations.readiness.NodeFitness;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param id the same wherever it is reached, and no other server's
  * @param system the same for a primary and its standbys
  * @param port the one that it listens at, whatever leads there
+ * @param position the end of the WAL that it has on disk
  * @param receiver null on a primary, and on a standby that is told of no upstream
  * @param visitors whose sessions it has
- * @param marks its libraries, and the prefixes of its extensions' settings
+ * @param marks its libraries and extensions, the prefixes of their settings, and {@code patroni} if
+ *     Patroni wrote its configuration
  * @param filesRead whether the role may see what its configuration files say
  */
 record Sight(
@@ -25,6 +28,7 @@ record Sight(
         int major,
         int port,
         String clusterName,
+        long position,
         Commits commits,
         @Nullable Receiver receiver,
         Replay replay,
@@ -32,7 +36,7 @@ record Sight(
         Set<Visitor> visitors,
         Set<String> marks,
         List<String> databases,
-        Set<String> logicalSlots,
+        LogicalSlots logicalSlots,
         boolean filesRead,
         NodeFitness fitness) {
 
@@ -40,13 +44,18 @@ record Sight(
      * What it does with a commit, or would as a primary.
      *
      * @param level {@code synchronous_commit}; null: a setting of the role or database hides it
-     * @param readOnly whether transactions are, for everybody
+     * @param readOnly {@code default_transaction_read_only}; null: it is hidden in the same way
      */
-    record Commits(SynchronousNames names, @Nullable String level, boolean readOnly) {
+    record Commits(SynchronousNames names, @Nullable String level, @Nullable Boolean readOnly) {
 
         /** Whether they are known to wait for no standby. */
         boolean alone() {
-            return names.needed() == 0 || "off".equals(level) || "local".equals(level);
+            return names.needed() == 0 || !waitsIfNamed();
+        }
+
+        /** Whether they may wait for standbys, once there are synchronous ones. */
+        boolean waitsIfNamed() {
+            return !"off".equals(level) && !"local".equals(level);
         }
     }
 
@@ -79,7 +88,7 @@ record Sight(
      * @param standby whether it replays, which neither an archiver nor a subscriber does
      * @param acknowledges whether commits count its word now
      * @param behind what it has not flushed
-     * @param current whether it has flushed all that a primary had when the look began
+     * @param flushed the WAL position up to which it has confirmed a flush
      */
     record Sender(
             int pid,
@@ -90,7 +99,7 @@ record Sight(
             boolean standby,
             boolean acknowledges,
             long behind,
-            boolean current) {
+            long flushed) {
 
         /** For people. */
         String told() {
@@ -103,6 +112,30 @@ record Sight(
 
     boolean standby() {
         return fitness.inRecovery();
+    }
+
+    /** Its {@code application_name} at its upstream; empty if it has no upstream. */
+    String streamsAs() {
+        return receiver == null ? "" : receiver.name();
+    }
+
+    /** Whether it is a standby that applies WAL with a delay. */
+    boolean delayed() {
+        return standby() && !fitness.settings().time("recovery_min_apply_delay").isZero();
+    }
+
+    boolean marked(String... any) {
+        return Stream.of(any).anyMatch(marks::contains);
+    }
+
+    /** Whether a name, role or slot of one of its streams matches a regular expression. */
+    boolean replicatesAs(String pattern) {
+        return Stream.concat(
+                        senders.stream()
+                                .flatMap(one -> Stream.of(one.name(), one.user(), one.slot())),
+                        Stream.ofNullable(receiver)
+                                .flatMap(one -> Stream.of(one.name(), one.user(), one.slot())))
+                .anyMatch(name -> name.matches(pattern));
     }
 
     /** Whether a program whose name begins so has a session. */

@@ -6,16 +6,16 @@ import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
-import io.pgbaton.connect.node.Sql;
 import io.pgbaton.operations.readiness.FitnessReader;
 import io.pgbaton.operations.readiness.NodeFitness;
+import io.pgbaton.operations.readiness.ServerSettings;
 import io.pgbaton.operations.readiness.SettingsReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,16 +35,17 @@ final class SightReader {
             select system_identifier::text as system, extract(epoch from pg_postmaster_start_time())::text as started,
                    current_setting('port') as port, current_setting('cluster_name') as cluster,
                    current_setting('synchronous_standby_names') as names,
-                   (select setting from pg_settings where name = 'synchronous_commit'
-                       and source not in ('user', 'database', 'database user', 'client', 'session')) as level,
-                   exists (select from pg_settings where name = 'default_transaction_read_only' and setting = 'on'
-                       and source not in ('user', 'database', 'database user', 'client', 'session')) as readonly,
+                   (select setting from pg_settings where name = 'synchronous_commit' and source not in %1$s) as level,
+                   (select setting from pg_settings where name = 'default_transaction_read_only' and source not in %1$s) as readonly,
                    case when pg_is_in_recovery() then pg_is_wal_replay_paused() end as paused,
-                   case when pg_is_in_recovery() then '0/0' else pg_current_wal_flush_lsn()::text end as flushed,
+                   %2$s as position,
                    greatest(0, case when pg_is_in_recovery()
                      then pg_last_wal_receive_lsn() - pg_last_wal_replay_lsn() end)::bigint as backlog
               from pg_control_system()\
-            """;
+            """
+                    .formatted(
+                            "('user', 'database', 'database user', 'client', 'session')",
+                            Positions.OWN);
 
     private static final String RECEIVER =
             """
@@ -59,7 +60,7 @@ final class SightReader {
             select r.pid, r.application_name as name, host(r.client_addr) as address, r.usename as role,
                    coalesce(s.slot_name, '') as slot, r.replay_lsn is not null and s.database is null as standby,
                    r.sync_state in ('sync', 'quorum') and r.state = 'streaming' as acknowledges,
-                   r.flush_lsn >= %s as current,
+                   coalesce(r.flush_lsn - '0/0', 0) as flushed,
                    greatest(0, case when pg_is_in_recovery()
                      then greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
                      else pg_current_wal_flush_lsn() end - coalesce(r.flush_lsn, '0/0'))::bigint as behind
@@ -79,14 +80,24 @@ final class SightReader {
             select split_part(name, '.', 1) from pg_settings where name like '%.%'
             union select substring(library from '(\\w+)(?:\\.so)?\\W*$')
               from unnest(string_to_array(current_setting('shared_preload_libraries'), ',')) library
+            union select extname from pg_extension
+            union select 'patroni' from pg_settings where sourcefile like '%/postgresql.base.conf'
             union select 'cnpg' where current_setting('cnpg.config_sha256', true) is not null\
             """;
 
     private static final String DATABASES =
             "select datname from pg_database where datallowconn and not datistemplate order by 1";
 
+    /** The column {@code failover} came with version 17. */
     private static final String LOGICAL =
-            "select slot_name from pg_replication_slots where slot_type = 'logical' and not temporary and wal_status <> 'lost'";
+            """
+            select slot_name as name, to_jsonb(s) ->> 'failover' = 'true' as failover from pg_replication_slots s
+             where slot_type = 'logical' and not temporary and wal_status is distinct from 'lost'
+               and to_jsonb(s) ->> 'invalidation_reason' is null\
+            """;
+
+    private static final String SLOT_SETTINGS_OFF =
+            "select name from pg_settings where name in ('sync_replication_slots', 'hot_standby_feedback') and setting = 'off' order by 1";
 
     private final Session session;
 
@@ -106,16 +117,16 @@ final class SightReader {
         Rows about = ask(ABOUT);
         String system = text(about, 0, "system");
         Sight.Receiver receiver = receiver(text(about, 0, "cluster"));
-        String flushed = text(about, 0, "flushed");
         String streaming =
                 receiver != null
                         ? receiver.user()
-                        : senders(flushed).stream()
+                        : senders().stream()
                                 .filter(Sight.Sender::standby)
                                 .map(Sight.Sender::user)
                                 .findFirst()
                                 .orElse("");
         NodeFitness fitness = new FitnessReader(Visits.PATIENCE).read(session, streaming);
+        boolean filesRead = ask(SettingsReader.MAY_READ_FILES).isTrue();
         Rows visitors = ask(VISITORS);
         return new Sight(
                 address,
@@ -124,13 +135,14 @@ final class SightReader {
                 major,
                 Integer.parseInt(text(about, 0, "port")),
                 text(about, 0, "cluster"),
+                Long.parseLong(text(about, 0, "position")),
                 new Sight.Commits(
                         SynchronousNames.parse(text(about, 0, "names")),
                         about.get(0, "level"),
-                        is(about, 0, "readonly")),
+                        readOnly(about.get(0, "readonly"), filesRead, fitness)),
                 receiver,
                 new Sight.Replay(is(about, 0, "paused"), Long.parseLong(text(about, 0, "backlog"))),
-                senders(flushed),
+                senders(),
                 Set.copyOf(
                         each(
                                 visitors,
@@ -140,9 +152,31 @@ final class SightReader {
                                                 text(visitors, row, "database")))),
                 Set.copyOf(column(MARKS)),
                 column(DATABASES),
-                new TreeSet<>(column(LOGICAL)),
-                ask(SettingsReader.MAY_READ_FILES).isTrue(),
+                logicalSlots(),
+                filesRead,
                 fitness);
+    }
+
+    /** If the session's own value hides the server's, the configuration files have it. */
+    private static @Nullable Boolean readOnly(
+            @Nullable String setting, boolean filesRead, NodeFitness fitness) {
+        if (setting != null) {
+            return setting.equals("on");
+        }
+        ServerSettings.Setting inFiles =
+                fitness.settings().byName().get("default_transaction_read_only");
+        return filesRead && inFiles != null ? inFiles.next().matches("(?i)on|1|[ty].*") : null;
+    }
+
+    private LogicalSlots logicalSlots() throws NodeException {
+        Rows rows = ask(LOGICAL);
+        return new LogicalSlots(
+                Set.copyOf(each(rows, row -> text(rows, row, "name"))),
+                IntStream.range(0, rows.size())
+                        .filter(row -> is(rows, row, "failover"))
+                        .mapToObj(row -> text(rows, row, "name"))
+                        .collect(Collectors.toSet()),
+                column(SLOT_SETTINGS_OFF));
     }
 
     /** Without these rights PostgreSQL shows empty columns, which would pass for no standbys. */
@@ -195,8 +229,8 @@ final class SightReader {
         return keywords.getOrDefault(keyword, "").split(",", -1)[0];
     }
 
-    private List<Sight.Sender> senders(String flushed) throws NodeException {
-        Rows rows = ask(SENDERS.formatted(Sql.literal(flushed)));
+    private List<Sight.Sender> senders() throws NodeException {
+        Rows rows = ask(SENDERS);
         return each(
                 rows,
                 row ->
@@ -209,7 +243,7 @@ final class SightReader {
                                 is(rows, row, "standby"),
                                 is(rows, row, "acknowledges"),
                                 Long.parseLong(text(rows, row, "behind")),
-                                is(rows, row, "current")));
+                                Long.parseLong(text(rows, row, "flushed"))));
     }
 
     private Rows ask(String sql) throws NodeException {

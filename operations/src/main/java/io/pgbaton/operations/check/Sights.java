@@ -2,10 +2,12 @@ package io.pgbaton.operations.check;
 
 import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.access.UnixSockets;
 import io.pgbaton.cluster.spec.Hosts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -13,21 +15,46 @@ import java.util.stream.Stream;
  *
  * @param all each server once, those first that were named
  * @param ids by where it was reached, which server that is
- * @param unreached by where nobody could be asked, why not
+ * @param unreached by where no server could be queried, why not
+ * @param rejected those of them where a server is running, and the login failed
  */
-record Sights(List<Sight> all, Map<NodeAddress, String> ids, Map<NodeAddress, String> unreached) {
+record Sights(
+        List<Sight> all,
+        Map<NodeAddress, String> ids,
+        Map<NodeAddress, String> unreached,
+        Set<NodeAddress> rejected,
+        Positions positions) {
+
+    Sights with(Positions later) {
+        return new Sights(all, ids, unreached, rejected, later);
+    }
 
     Optional<Sight> at(NodeAddress address) {
         return all.stream().filter(sight -> sight.id().equals(ids.get(address))).findFirst();
     }
 
-    /** Where a standby's upstream is from here: what is local to a standby is on its host. */
-    static NodeAddress upstream(Sight standby, Sight.Receiver receiver) {
+    /** Whether this server answered at some port of this host. */
+    boolean reachedAt(Sight server, String host) {
+        return ids.entrySet().stream()
+                .anyMatch(
+                        id -> id.getKey().host().equals(host) && id.getValue().equals(server.id()));
+    }
+
+    /** Where a standby's upstream may be from here: what is local to a standby is on its host. */
+    static List<NodeAddress> upstreams(Sight standby, Sight.Receiver receiver) {
         String host = receiver.host();
-        boolean local = host.isEmpty() || host.startsWith("/") || host.startsWith("@");
-        boolean elsewhere = Hosts.loopback(host) && !Hosts.loopback(standby.address().host());
-        return ConnectionString.at(
-                local || elsewhere ? standby.address().host() : host, receiver.port());
+        String reached = standby.address().host();
+        Stream<String> hosts;
+        if (host.isEmpty() || host.startsWith("@")) {
+            hosts = Stream.of(reached);
+        } else if (!UnixSockets.isDirectory(host) && !Hosts.loopback(host)) {
+            hosts = Stream.of(host);
+        } else if (UnixSockets.isDirectory(reached)) {
+            hosts = Stream.of(host, reached);
+        } else {
+            hosts = Stream.of(Hosts.loopback(host) && Hosts.loopback(reached) ? host : reached);
+        }
+        return hosts.distinct().map(one -> ConnectionString.at(one, receiver.port())).toList();
     }
 
     /** Where a standby that streams may take connections: its upstream does not know the port. */

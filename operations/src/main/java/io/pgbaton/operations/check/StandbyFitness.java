@@ -4,9 +4,6 @@ import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.Lag;
 import io.pgbaton.operations.readiness.Readiness;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What keeps one standby from taking over at once, and what would be worse after it has. Pure. */
@@ -31,11 +28,14 @@ final class StandbyFitness {
             return Optional.of(
                     receiver != null && receiver.streams()
                             ? new Hindrance(
-                                    "streams from %s, which is not known to lead to the primary"
+                                    "streams from %s, but no stream from the primary could be matched to it"
                                             .formatted(receiver.host()),
-                                    "name that server in host=, and see whom it follows")
+                                    "add that server to the hosts, and give each standby its own application_name")
                             : new Hindrance(
-                                    "does not stream", "see its log, and its primary_conninfo"));
+                                    "does not stream",
+                                    receiver == null
+                                            ? "set its primary_conninfo, which is empty"
+                                            : "see its log, and its primary_conninfo"));
         }
         if (behind > Lag.MOST) {
             return Optional.of(
@@ -49,7 +49,7 @@ final class StandbyFitness {
                             "has its replay paused",
                             "see in its log why. Only where a person has paused it, select pg_wal_replay_resume(): otherwise that may stop the server, or make it a second primary"));
         }
-        if (!sight.fitness().settings().time("recovery_min_apply_delay").isZero()) {
+        if (sight.delayed()) {
             return Optional.of(new Hindrance("applies WAL with a delay", null));
         }
         if (sight.replay().backlog() > Lag.MOST) {
@@ -63,63 +63,22 @@ final class StandbyFitness {
                 .map(_ -> new Hindrance("has a critical finding", null));
     }
 
-    /** Once it is the primary. */
+    /** Notes what would be worse once it is the primary, although clients could write. */
     static void afterwards(Server heir, Lineup lineup, Lead lead, Notes notes) {
         Sight primary = lineup.primaries().getFirst().sight();
-        Set<String> lost = new TreeSet<>(primary.logicalSlots());
-        lost.removeAll(heir.sight().logicalSlots());
-        if (!lost.isEmpty()) {
-            notes.add(
-                    Defect.weak(
-                            heir.name(),
-                            "lacks the logical slot %s, whose consumer would miss changes after a failover: %s"
-                                    .formatted(Words.list(lost, "and"), slotCure(primary, lead))));
-        }
-        if (lead.leavesSettings()) {
-            commits(heir, lineup, primary, notes);
-        }
-    }
-
-    private static String slotCure(Sight primary, Lead lead) {
-        if (lead.scope() != null) {
-            return "make it one of Patroni's permanent slots";
-        }
-        return primary.major() < 17
-                ? "use the extension pg_failover_slots, or PostgreSQL 17"
-                : "make the slot with failover = true, and set sync_replication_slots = on on standbys";
-    }
-
-    private static void commits(Server heir, Lineup lineup, Sight primary, Notes notes) {
-        Sight.Commits commits = heir.sight().commits();
-        long followers =
-                Stream.concat(
-                                lineup.standbys().stream()
-                                        .filter(other -> !other.name().equals(heir.name()))
-                                        .flatMap(
-                                                other ->
-                                                        Stream.ofNullable(other.sight().receiver()))
-                                        .map(Sight.Receiver::name),
-                                lineup.loose().stream().map(flow -> flow.sender().name()))
-                        .filter(commits.names()::counts)
-                        .count();
-        if (commits.readOnly() && !primary.commits().readOnly()) {
-            notes.add(
-                    Defect.weak(
-                            heir.name(),
-                            "would take no writes once it is promoted, since default_transaction_read_only is on: reset it there"));
-        } else if (!commits.alone() && followers < commits.names().needed()) {
-            notes.add(
-                    Defect.weak(
-                            heir.name(),
-                            "would confirm no commit once it is promoted, since too few of the standbys in its synchronous_standby_names would be left: name the others there, add a standby, or empty it with the promotion"));
-        } else if (commits.alone()
+        LogicalSlots.noteMissing(primary, heir, lead, notes);
+        if (lead.leavesSettings()
+                && heir.sight().commits().alone()
                 && !primary.commits().alone()
                 && lineup.standbys().size() + lineup.loose().size()
                         > primary.commits().names().needed()) {
             notes.add(
                     Defect.weak(
                             heir.name(),
-                            "would wait for no standby once it is promoted, unlike the primary: set synchronous_standby_names and synchronous_commit there too"));
+                            "would wait for no standby once it is promoted, unlike the primary: "
+                                    + (heir.sight().commits().waitsIfNamed()
+                                            ? "list the other nodes in its synchronous_standby_names"
+                                            : "set synchronous_commit = on there, and list the other nodes in its synchronous_standby_names")));
         }
     }
 }

@@ -3,57 +3,83 @@ package io.pgbaton.operations.check;
 import io.pgbaton.cluster.spec.Hosts;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * Who streams from whom. A stream counts only where both of its ends tell of it. Pure.
+ * Matches standbys with the rows of their upstreams' {@code pg_stat_replication}, by name, slot,
+ * address and WAL position. A stream counts only if both of its ends report it. Pure.
  *
- * @param of by a standby's id, its stream
- * @param loose those whose far end is none of the servers that were asked
+ * @param of by a standby's id, its stream; an arbitrary one of the possible if it is ambiguous
+ * @param ambiguous by a standby's id, the streams that may be its own, if there are several
+ * @param loose the streams that are left for standbys that could not be reached
  */
-record Streams(Map<String, Flow> of, List<Flow> loose) {
+record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flow> loose) {
 
     /** A stream, as its upstream has it. */
     record Flow(Sight upstream, Sight.Sender sender) {}
 
     static Streams among(Sights sights) {
-        List<Flow> loose = new ArrayList<>();
+        List<Flow> all = new ArrayList<>();
         for (Sight sight : sights.all()) {
             sight.senders().stream()
                     .filter(Sight.Sender::standby)
-                    .forEach(sender -> loose.add(new Flow(sight, sender)));
+                    .forEach(sender -> all.add(new Flow(sight, sender)));
         }
-        Map<String, Flow> of = new HashMap<>();
-        // Many standbys have one name and no slot: those choose first whose address tells.
-        for (boolean byAddress : List.of(true, false)) {
-            for (Sight standby : sights.all()) {
-                Sight.Receiver receiver = standby.receiver();
-                if (receiver != null && receiver.streams() && !of.containsKey(standby.id())) {
-                    own(sights, standby, receiver, loose, byAddress)
-                            .ifPresent(
-                                    flow -> {
-                                        of.put(standby.id(), flow);
-                                        loose.remove(flow);
-                                    });
-                }
+        Map<String, List<Flow>> open = new LinkedHashMap<>();
+        for (Sight standby : sights.all()) {
+            Sight.Receiver receiver = standby.receiver();
+            if (receiver != null && receiver.streams()) {
+                open.put(standby.id(), new ArrayList<>(candidates(sights, standby, receiver, all)));
             }
         }
-        return new Streams(of, loose);
+        Map<String, Flow> of = new HashMap<>();
+        for (Optional<String> next = settled(open); next.isPresent(); next = settled(open)) {
+            Flow flow = Objects.requireNonNull(open.remove(next.get())).getFirst();
+            of.put(next.get(), flow);
+            open.values().forEach(others -> others.remove(flow));
+        }
+        // What is left with one candidate shares it with another standby: one of them is cut off.
+        open.values().removeIf(candidates -> candidates.size() < 2);
+        List<Flow> loose = new ArrayList<>(all);
+        loose.removeAll(of.values());
+        open.forEach(
+                (id, candidates) ->
+                        candidates.stream()
+                                .filter(loose::contains)
+                                .max(Comparator.comparingLong(flow -> flow.sender().behind()))
+                                .ifPresent(
+                                        flow -> {
+                                            of.put(id, flow);
+                                            loose.remove(flow);
+                                        }));
+        return new Streams(of, open, loose);
     }
 
-    private static Optional<Flow> own(
-            Sights sights,
-            Sight standby,
-            Sight.Receiver receiver,
-            List<Flow> loose,
-            boolean byAddress) {
-        Optional<Sight> upstream = sights.at(Sights.upstream(standby, receiver));
+    /** A standby with one candidate, which is not the only candidate of another standby too. */
+    private static Optional<String> settled(Map<String, List<Flow>> open) {
+        return open.entrySet().stream()
+                .filter(entry -> entry.getValue().size() == 1)
+                .filter(entry -> Collections.frequency(open.values(), entry.getValue()) == 1)
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    private static List<Flow> candidates(
+            Sights sights, Sight standby, Sight.Receiver receiver, List<Flow> all) {
+        Optional<Sight> upstream =
+                Sights.upstreams(standby, receiver).stream()
+                        .flatMap(address -> sights.at(address).stream())
+                        .findFirst();
         List<Flow> fitting =
-                loose.stream()
+                all.stream()
                         .filter(flow -> !flow.upstream().id().equals(standby.id()))
                         .filter(flow -> flow.upstream().system().equals(standby.system()))
                         .filter(
@@ -62,27 +88,32 @@ record Streams(Map<String, Flow> of, List<Flow> loose) {
                                                 || upstream.get().id().equals(flow.upstream().id()))
                         .filter(flow -> flow.sender().name().equals(receiver.name()))
                         .filter(flow -> flow.sender().slot().equals(receiver.slot()))
+                        .filter(flow -> !sights.positions().lacksConfirmed(standby, flow))
                         .toList();
-        if (byAddress) {
-            return fitting.stream().filter(flow -> comesFrom(flow.sender(), standby)).findFirst();
-        }
-        // Of equal ones at its upstream it is one; that it is the last is the careful guess.
-        return upstream.isPresent() || (fitting.size() == 1 && named(standby, receiver))
-                ? fitting.stream().max(Comparator.comparingLong(flow -> flow.sender().behind()))
-                : Optional.empty();
+        fitting = preferring(fitting, flow -> !sights.positions().hasMoreThanSent(standby, flow));
+        Predicate<Flow> fromItsHost = flow -> comesFrom(flow.sender(), standby, sights);
+        boolean supported =
+                upstream.isPresent()
+                        || fitting.stream().anyMatch(fromItsHost)
+                        || (fitting.size() == 1 && named(standby, receiver));
+        return supported ? preferring(fitting, fromItsHost) : List.of();
     }
 
-    /** Whether somebody has given it a name or a slot of its own. */
+    private static List<Flow> preferring(List<Flow> flows, Predicate<Flow> better) {
+        return flows.stream().anyMatch(better) ? flows.stream().filter(better).toList() : flows;
+    }
+
+    /** Whether the standby has a name or a slot of its own. */
     private static boolean named(Sight standby, Sight.Receiver receiver) {
         return !receiver.slot().isEmpty()
                 || !List.of("walreceiver", standby.clusterName()).contains(receiver.name());
     }
 
-    private static boolean comesFrom(Sight.Sender sender, Sight standby) {
+    private static boolean comesFrom(Sight.Sender sender, Sight standby, Sights sights) {
         String address = sender.address();
         return address != null
                 && !Hosts.loopback(address)
-                && (address.equals(standby.address().host())
+                && (sights.reachedAt(standby, address)
                         || InetAddress.ofLiteral(address).equals(standby.fitness().address()));
     }
 }

@@ -1,16 +1,17 @@
 package io.pgbaton.operations.check;
 
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.connect.node.TypedLogin;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
@@ -47,17 +48,22 @@ final class Visits {
             if (failure == null) {
                 return "";
             }
-            String said =
-                    String.valueOf(failure.getMessage()).replaceFirst("^\\S+ \\(\\S+\\):? ", "");
-            if (failure.getCause() instanceof UnknownHostException) {
-                return "no such host is known";
-            }
-            if (said.contains("'password' must not be empty")) {
-                return "it wants a password";
-            }
-            return failure.kind() == NodeException.Kind.REFUSED ? "nobody listens there" : said;
+            return String.valueOf(failure.getMessage()).replaceFirst("^.*? \\(.*?\\):? ", "");
+        }
+
+        /** Whether a server is running there, and the login failed. */
+        boolean rejected() {
+            return failure != null && failure.kind() == NodeException.Kind.REJECTED;
+        }
+
+        /** Whether the server requires a password, or another one. */
+        boolean wantsPassword() {
+            return failure != null && Login.INVALID_PASSWORD.equals(failure.sqlState());
         }
     }
+
+    /** The database does not exist, or pg_hba.conf or its privileges exclude the role. */
+    private static final Set<String> DATABASE_REFUSED = Set.of("3D000", "28000", "42501", "55000");
 
     private final NodeDialer dialer;
     private final TypedLogin login;
@@ -67,9 +73,18 @@ final class Visits {
         this.login = login;
     }
 
-    /** In the database of the connection string. */
+    /** In the given database; without one in {@code postgres}, or else in psql's default. */
     <T> Answer<T> at(NodeAddress server, Question<T> question) {
-        return at(server, login.database(), question);
+        Answer<T> answer = at(server, login.database(), question);
+        NodeException failure = answer.failure();
+        if (failure == null
+                || !answer.rejected()
+                || !DATABASE_REFUSED.contains(String.valueOf(failure.sqlState()))
+                || login.database().equals(login.databaseOfPsql())) {
+            return answer;
+        }
+        Answer<T> second = at(server, login.databaseOfPsql(), question);
+        return second.rejected() && !second.wantsPassword() ? answer : second;
     }
 
     <T> Answer<T> at(NodeAddress server, String database, Question<T> question) {

@@ -30,7 +30,7 @@ class AssessmentTest {
         // Then
         assertThat(report.summary())
                 .isEqualTo(
-                        "If db1 died now, db2 could take over. Patroni would do that by itself in some 30 s, if its own store (such as etcd) outlives that host. No confirmed commit would be lost.");
+                        "If db1 died now, db2 could take over. Patroni would promote a standby automatically after about 30 s, if its configuration store (such as etcd) survives the failure. No confirmed commit would be lost.");
         assertThat(report.verdict()).isEqualTo(CheckReport.Verdict.GOOD);
     }
 
@@ -48,6 +48,7 @@ class AssessmentTest {
         for (int i = 0; i < kinds.size(); i++) {
             Scene.Part standby = scene.db(i + 2);
             int kind = kinds.get(i);
+            standby.names = "";
             standby.paused = kind == 1;
             standby.answers = kind != 2 && kind != 3;
             standby.replays = kind != 3;
@@ -101,20 +102,18 @@ class AssessmentTest {
         assertThat(scene.report().loss()).isEqualTo(loss);
     }
 
-    @Test
-    void shouldTellThatTheLastNodeWouldConfirmNothing() {
-        assertThat(new Scene(2).synchronous("*", 2).report().findings())
-                .anyMatch(
-                        finding ->
-                                finding.text()
-                                        .startsWith("would confirm no commit once it is promoted"));
-    }
-
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
                 "{\"pause\": true} | replica | NO | CRITICAL",
+                "{\"pause\": \"on\"} | replica | NO | CRITICAL",
+                "{\"pause\": \"Yes\"} | replica | NO | CRITICAL",
+                "{\"pause\": \"1\"} | replica | NO | CRITICAL",
+                "{\"pause\": 1} | replica | NO | CRITICAL",
+                "{\"pause\": 2} | replica | YES | WARNING",
+                "{\"pause\": \"off\"} | replica | YES | WARNING",
+                "{\"synchronous_mode\": \"enabled\"} | replica | YES | WARNING",
                 "{} | barred | NO | CRITICAL",
                 "{\"synchronous_mode\": \"quorum\"} | replica | NO | CRITICAL",
                 "{\"synchronous_mode\": \"quorum\"} | quorum_standby | YES | WARNING",
@@ -136,6 +135,7 @@ class AssessmentTest {
         // Given
         Scene scene = new Scene(2).patroni("{}", "replica");
         scene.db(2).visitors = Set.of();
+        scene.guarded.remove("db2");
 
         // Then
         assertThat(scene.report().automatic()).isEqualTo(CheckReport.Answer.NO);
@@ -237,7 +237,8 @@ class AssessmentTest {
 
         // Then
         assertThat(scene.report().findings())
-                .noneMatch(finding -> finding.text().contains("once it is promoted"));
+                .noneMatch(
+                        finding -> finding.text().contains("promot") && !finding.nodes().isEmpty());
     }
 
     @Test

@@ -39,18 +39,29 @@ final class Scene {
         boolean acknowledges;
         boolean paused;
         long behind;
+        @Nullable Boolean readOnly = false;
+        LogicalSlots slots = LogicalSlots.NONE;
+        Map<String, Object> tags = Map.of();
+
+        /** The address from which its upstream sees it connect. */
+        String source;
+
         Set<Sight.Visitor> visitors = Set.of();
 
         private Part(int number) {
             this.number = number;
             this.fit = Fit.node(number);
             this.application = "db" + number;
+            this.source = "10.0.0." + number;
         }
 
         private NodeAddress address() {
             return ConnectionString.at("10.0.0." + number, 5432);
         }
     }
+
+    /** The WAL position of the primary. */
+    private static final long END = 1L << 32;
 
     Lead lead = new LedByNobody();
 
@@ -94,13 +105,13 @@ final class Scene {
                             "role",
                             role,
                             "tags",
-                            Map.of("nofailover", role.equals("barred"))));
+                            role.equals("barred") ? Map.of("nofailover", true) : part.tags));
         }
         PatroniState state =
                 PatroniState.ofApi(
                         Json.mapper().valueToTree(Map.of("members", members)),
                         Json.read(config, JsonNode.class));
-        lead = new LedByPatroni("Shop_1", state, "", guarded, 30, 1 << 20);
+        lead = new LedByPatroni("Shop_1", state, Map.of(), guarded, 30, 1 << 20);
         return this;
     }
 
@@ -117,7 +128,13 @@ final class Scene {
                 parts.stream()
                         .filter(part -> !part.answers)
                         .collect(Collectors.toMap(Part::address, part -> "refused"));
-        return Lineup.of(new Sights(sights, ids, unreached), lead.members());
+        Map<String, Long> held =
+                sights.stream().collect(Collectors.toMap(Sight::id, Sight::position));
+        Map<Integer, Long> sent =
+                parts.stream()
+                        .collect(Collectors.toMap(part -> part.number, part -> END - part.behind));
+        Positions positions = new Positions(held, Map.of("id1", sent));
+        return Lineup.of(new Sights(sights, ids, unreached, Set.of(), positions), lead.members());
     }
 
     private Sight sight(Part part) {
@@ -134,13 +151,13 @@ final class Scene {
                                         new Sight.Sender(
                                                 other.number,
                                                 other.application,
-                                                other.address().host(),
+                                                other.source,
                                                 "repl",
                                                 "",
                                                 other.replays,
                                                 other.acknowledges,
                                                 other.behind,
-                                                other.behind == 0))
+                                                END - other.behind))
                         .toList();
         return new Sight(
                 part.address(),
@@ -149,7 +166,8 @@ final class Scene {
                 17,
                 5432,
                 "",
-                new Sight.Commits(SynchronousNames.parse(part.names), part.level, false),
+                END - part.behind,
+                new Sight.Commits(SynchronousNames.parse(part.names), part.level, part.readOnly),
                 fitness.inRecovery()
                         ? new Sight.Receiver(
                                 part.streams,
@@ -165,7 +183,7 @@ final class Scene {
                 part.visitors,
                 Set.of(),
                 List.of(),
-                Set.of(),
+                part.slots,
                 true,
                 fitness);
     }

@@ -1,0 +1,54 @@
+package io.pgbaton.cli.check;
+
+import io.pgbaton.cli.Trouble;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/**
+ * Reads the password for {@code -W} when input or output is redirected, so that Java has no
+ * console. As in psql, it comes from the controlling terminal, or else from standard input.
+ */
+final class PasswordPrompt {
+
+    private static final Path TERMINAL = Path.of("/dev/tty");
+
+    private PasswordPrompt() {}
+
+    static String read(String question, PrintWriter err) {
+        boolean terminal = stty("-echo");
+        Thread restore = new Thread(() -> stty("echo"));
+        Runtime.getRuntime().addShutdownHook(restore);
+        err.print(question);
+        err.flush();
+        try (InputStream in = terminal ? Files.newInputStream(TERMINAL) : System.in) {
+            return Objects.requireNonNullElse(
+                    new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))
+                            .readLine(),
+                    "");
+        } catch (IOException e) {
+            throw new Trouble("the password cannot be read; use PGPASSWORD or ~/.pgpass", e);
+        } finally {
+            stty("echo");
+            Runtime.getRuntime().removeShutdownHook(restore);
+            err.println();
+        }
+    }
+
+    /** Returns false if there is no terminal. */
+    private static boolean stty(String setting) {
+        try {
+            Process stty =
+                    new ProcessBuilder("stty", setting).redirectInput(TERMINAL.toFile()).start();
+            return stty.onExit().join().exitValue() == 0;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}

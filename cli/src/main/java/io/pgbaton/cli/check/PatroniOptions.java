@@ -1,0 +1,68 @@
+package io.pgbaton.cli.check;
+
+import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.cluster.tls.TlsFiles;
+import io.pgbaton.cluster.tls.UnusablePem;
+import io.pgbaton.operations.check.PatroniAccess;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** How {@code pgbaton check} reaches Patroni's REST API; a mixin. */
+final class PatroniOptions {
+
+    @Option(
+            names = "--patroni",
+            paramLabel = "URL",
+            description = "Patroni's REST API (default: port 8008 of the servers).")
+    private @Nullable String url;
+
+    @Option(
+            names = "--patroni-cacert",
+            paramLabel = "FILE",
+            description = "The CA certificates of Patroni's REST API (default: the system's).")
+    private @Nullable Path authority;
+
+    @Option(
+            names = "--patroni-cert",
+            paramLabel = "FILE",
+            description = "A client certificate, if the API requires one.")
+    private @Nullable Path certificate;
+
+    @Option(
+            names = "--patroni-key",
+            paramLabel = "FILE",
+            description = "The key of that certificate (default: in the certificate's file).")
+    private @Nullable Path key;
+
+    /**
+     * @throws WrongUsage if the URL or one of the files cannot be used
+     */
+    PatroniAccess access() {
+        if (key != null && certificate == null) {
+            throw new WrongUsage("--patroni-key needs --patroni-cert");
+        }
+        TlsFiles tls = new TlsFiles(authority, certificate, key == null ? certificate : key);
+        boolean secured = !tls.equals(TlsFiles.NONE);
+        try {
+            if (secured) {
+                tls.context();
+            }
+            return new PatroniAccess(url == null ? null : address(url, secured), tls);
+        } catch (UnusablePem e) {
+            throw new WrongUsage("the certificates for Patroni's API: " + e.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new WrongUsage("--patroni: " + e.getMessage() + "; write https://db1:8008");
+        }
+    }
+
+    private static ServerAddress address(String text, boolean secured) {
+        ServerAddress address =
+                ServerAddress.http(secured && !text.contains("://") ? "https://" + text : text);
+        if (secured && address.scheme().equals("http")) {
+            throw new IllegalArgumentException("certificates are given, but the URL has http://");
+        }
+        return address;
+    }
+}

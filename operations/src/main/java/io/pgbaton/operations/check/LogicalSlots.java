@@ -1,0 +1,62 @@
+package io.pgbaton.operations.check;
+
+import io.pgbaton.operations.readiness.Defect;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A server's logical replication slots, and whether it is set up to receive copies of the primary's
+ * (PostgreSQL manual, "Replication Slot Synchronization"). Pure.
+ *
+ * @param names those that would be usable if it were the primary
+ * @param failover those that were created with {@code failover = true}
+ * @param settingsOff which of the settings that slot synchronization needs are off
+ */
+record LogicalSlots(Set<String> names, Set<String> failover, List<String> settingsOff) {
+
+    static final LogicalSlots NONE = new LogicalSlots(Set.of(), Set.of(), List.of());
+
+    /** Notes the primary's slots that a standby lacks, each with the remedy for its cause. */
+    static void noteMissing(Sight primary, Server heir, Lead lead, Notes notes) {
+        Map<String, List<String>> byRemedy =
+                primary.logicalSlots().names().stream()
+                        .filter(slot -> !heir.sight().logicalSlots().names().contains(slot))
+                        .sorted()
+                        .collect(
+                                Collectors.groupingBy(
+                                        slot -> remedy(slot, primary, heir.sight(), lead),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        byRemedy.forEach(
+                (remedy, slots) ->
+                        notes.add(
+                                Defect.weak(
+                                        heir.name(),
+                                        "lacks the logical slot %s, whose consumer would miss changes after a failover: %s"
+                                                .formatted(Words.list(slots, "and"), remedy))));
+    }
+
+    private static String remedy(String slot, Sight primary, Sight standby, Lead lead) {
+        if (!primary.logicalSlots().failover().contains(slot)) {
+            if (lead.scope() != null) {
+                return "list it under slots in Patroni's configuration; if it is there already, see Patroni's log";
+            }
+            return primary.major() < 17
+                    ? "use the extension pg_failover_slots, or PostgreSQL 17"
+                    : "create the slot with failover = true, and set up slot synchronization (sync_replication_slots) on the standbys";
+        }
+        List<String> needed = new ArrayList<>();
+        standby.logicalSlots().settingsOff().forEach(setting -> needed.add(setting + " = on"));
+        Sight.Receiver receiver = standby.receiver();
+        if (receiver != null && receiver.slot().isEmpty()) {
+            needed.add("primary_slot_name");
+        }
+        return needed.isEmpty()
+                ? "slot synchronization has not finished; see the standby's log, and check that its primary_conninfo has a dbname"
+                : "set %s on the standby".formatted(Words.list(needed, "and"));
+    }
+}

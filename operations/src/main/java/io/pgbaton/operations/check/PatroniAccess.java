@@ -1,0 +1,72 @@
+package io.pgbaton.operations.check;
+
+import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.cluster.tls.CertificateFlaw;
+import io.pgbaton.cluster.tls.TlsFiles;
+import java.net.ConnectException;
+import java.net.http.HttpTimeoutException;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the user passed for Patroni's REST API, and the advice that fits it when a request fails.
+ *
+ * @param url null: the default port of the servers' hosts
+ */
+public record PatroniAccess(@Nullable ServerAddress url, TlsFiles tls) {
+
+    /** Whether certificates were given, so that plain HTTP must not be used. */
+    boolean secured() {
+        return !tls.equals(TlsFiles.NONE);
+    }
+
+    /** Why a request to this address failed, and what to do; continues after the address. */
+    String explain(ServerAddress api, @Nullable Throwable failure) {
+        if (failure instanceof ConnectException) {
+            return "refuses connections or cannot be resolved; " + addressAdvice(api);
+        }
+        if (failure instanceof HttpTimeoutException || failure instanceof TimeoutException) {
+            return "does not answer in time; " + addressAdvice(api);
+        }
+        if (api.scheme().equals("http")) {
+            return "does not answer in HTTP; " + addressAdvice(api);
+        }
+        String flaw = CertificateFlaw.words(failure);
+        if (flaw != null && flaw.contains("unknown authority")) {
+            return tls.authority() == null
+                    ? "has a certificate of an unknown CA; pass the CA's certificate with --patroni-cacert FILE"
+                    : "has a certificate that no CA in %s has signed; use the CA of restapi.certfile"
+                            .formatted(tls.authority());
+        }
+        if (flaw != null && flaw.contains("another name")) {
+            return flaw
+                    + (api.equals(url)
+                            ? "; write a name of the certificate in the URL"
+                            : "; connect to the servers by the names in their certificates, or add the address to the certificate");
+        }
+        if (flaw != null && !flaw.contains("this client's")) {
+            return flaw + "; renew restapi.certfile, or correct the clock";
+        }
+        if (flaw == null
+                && failure instanceof SSLException
+                && String.valueOf(failure.getMessage()).matches(".*(plaintext|Unrecognized).*")) {
+            return "does not use TLS; use http://, without the options for certificates";
+        }
+        // With TLS 1.3 a server that rejects the client may only close the connection.
+        return tls.certificate() == null
+                ? "ended the TLS connection; if restapi.verify_client is required, pass --patroni-cert and --patroni-key"
+                : "ended the TLS connection; check that the CA in restapi.cafile has signed "
+                        + tls.certificate();
+    }
+
+    /** What to do about an address at which this cluster's Patroni does not answer. */
+    String addressAdvice(ServerAddress api) {
+        if (url == null) {
+            return "if the API is at another address, pass --patroni URL";
+        }
+        return api.equals(url)
+                ? "compare the URL with restapi.connect_address, and check that Patroni is running"
+                : "check restapi.connect_address and the firewall";
+    }
+}

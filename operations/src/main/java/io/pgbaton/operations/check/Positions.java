@@ -1,0 +1,88 @@
+package io.pgbaton.operations.check;
+
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Rows;
+import io.pgbaton.connect.node.Session;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * WAL positions, in bytes, that show which row of {@code pg_stat_replication} can belong to which
+ * standby. The order of the reads makes them comparable under load: first the rows (in the {@link
+ * Sight}s), then each standby's own position, then what each row has been sent.
+ *
+ * @param held by a standby's id, how much WAL it has
+ * @param sent by an upstream's id and the process id of its WAL sender, how much that has sent
+ */
+record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
+
+    /** Excludes nothing. */
+    static final Positions UNKNOWN = new Positions(Map.of(), Map.of());
+
+    /** The end of the WAL that a primary or a standby has on disk. */
+    static final String OWN =
+            """
+            (case when pg_is_in_recovery() then greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
+                  else pg_current_wal_flush_lsn() end - '0/0')\
+            """;
+
+    private static final String SENT =
+            "select pid, sent_lsn - '0/0' as sent from pg_stat_replication where state = 'streaming' and sent_lsn is not null";
+
+    /** A server that no longer answers is left out. */
+    static Positions read(Visits visits, List<Sight> sights) {
+        Map<String, Long> held =
+                fromEach(
+                        visits,
+                        sights.stream().filter(Sight::standby).toList(),
+                        session ->
+                                Long.valueOf(
+                                        String.valueOf(
+                                                session.query("select " + OWN, Visits.PATIENCE)
+                                                        .single())));
+        List<Sight> upstreams = sights.stream().filter(one -> one.senders().size() > 1).toList();
+        return new Positions(held, fromEach(visits, upstreams, Positions::sent));
+    }
+
+    private static <T> Map<String, T> fromEach(
+            Visits visits, List<Sight> sights, Visits.Question<T> question) {
+        Map<String, T> values = new HashMap<>();
+        Visits.each(sights, sights.size() + 1, sight -> visits.at(sight.address(), question))
+                .forEach(
+                        (sight, answer) -> {
+                            if (answer.value() != null) {
+                                values.put(sight.id(), answer.value());
+                            }
+                        });
+        return values;
+    }
+
+    private static Map<Integer, Long> sent(Session session) throws NodeException {
+        Rows rows = session.query(SENT, Visits.PATIENCE);
+        Map<Integer, Long> sent = new HashMap<>();
+        for (int row = 0; row < rows.size(); row++) {
+            sent.put(
+                    Integer.valueOf(String.valueOf(rows.get(row, "pid"))),
+                    Long.valueOf(String.valueOf(rows.get(row, "sent"))));
+        }
+        return sent;
+    }
+
+    /** The latest position that a server has reported of itself. */
+    long of(Sight server) {
+        return held.getOrDefault(server.id(), server.position());
+    }
+
+    /** Whether the stream's receiver had confirmed WAL that this standby does not have. */
+    boolean lacksConfirmed(Sight standby, Streams.Flow flow) {
+        return held.getOrDefault(standby.id(), Long.MAX_VALUE) < flow.sender().flushed();
+    }
+
+    /** Whether this standby had more WAL than the stream was ever sent. */
+    boolean hasMoreThanSent(Sight standby, Streams.Flow flow) {
+        return held.getOrDefault(standby.id(), 0L)
+                > sent.getOrDefault(flow.upstream().id(), Map.of())
+                        .getOrDefault(flow.sender().pid(), Long.MAX_VALUE);
+    }
+}

@@ -1,0 +1,102 @@
+package io.pgbaton.operations.check;
+
+import io.pgbaton.operations.readiness.Defect;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/** Judges whether promoting one of the fit standbys would restore writes. Pure. */
+final class Succession {
+
+    private final Lead lead;
+    private final List<Server> heirs;
+    private final Map<String, WriteBlocker> blockers = new LinkedHashMap<>();
+
+    /**
+     * @param heirs the standbys that could be promoted
+     */
+    Succession(Lineup lineup, Lead lead, List<Server> heirs) {
+        this.lead = lead;
+        this.heirs = heirs;
+        heirs.forEach(
+                heir ->
+                        lead.blocksWrites(heir, lineup)
+                                .ifPresent(blocker -> blockers.put(heir.name(), blocker)));
+    }
+
+    /** The heirs that are not known to leave the cluster without writes. */
+    List<String> successors() {
+        return Words.names(heirs).stream().filter(name -> !blocked().contains(name)).toList();
+    }
+
+    List<String> blocked() {
+        return having(WriteBlocker::certain);
+    }
+
+    private List<String> having(Predicate<WriteBlocker> kind) {
+        return blockers.entrySet().stream()
+                .filter(entry -> kind.test(entry.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    void note(Notes notes) {
+        // An operator can choose a standby that works; a failover manager may choose any.
+        boolean critical = successors().isEmpty() || lead.name() != null;
+        blockers.forEach(
+                (name, blocker) -> {
+                    String text = blocker.cause() + "; " + blocker.remedy();
+                    if (blocker.certain()) {
+                        notes.loss(
+                                new Defect(
+                                        name,
+                                        critical ? Defect.Weight.UNFIT : Defect.Weight.WEAK,
+                                        "its promotion would not restore writes: " + text));
+                    } else {
+                        notes.unknown(name, "whether its promotion would restore writes: " + text);
+                    }
+                });
+    }
+
+    /**
+     * Whether writes would resume, as the end of a sentence that begins with the primary's failure.
+     * There must be an heir.
+     *
+     * @param automatic whether the failover manager would promote a standby
+     */
+    Claim writes(CheckReport.Answer automatic) {
+        if (successors().isEmpty()) {
+            String first = blocked().getFirst();
+            return Claim.no(
+                    "a failover would not restore writes: %s could be promoted, but %s%s."
+                            .formatted(
+                                    Words.list(blocked(), "or"),
+                                    heirs.size() == 1 ? "" : "on " + first + " ",
+                                    Objects.requireNonNull(blockers.get(first)).cause()));
+        }
+        List<String> doubtful = having(blocker -> !blocker.certain());
+        List<String> caveats = new ArrayList<>();
+        if (!blocked().isEmpty()) {
+            caveats.add(
+                    "promoting %s would not restore writes".formatted(Words.list(blocked(), "or")));
+        }
+        if (!doubtful.isEmpty()) {
+            caveats.add(
+                    "whether promoting %s would restore writes is unknown"
+                            .formatted(Words.list(doubtful, "or")));
+        }
+        boolean sure = caveats.isEmpty() && lead.predictable();
+        if (automatic == CheckReport.Answer.NO) {
+            caveats.add(lead.name() + " would not fail over");
+        }
+        String sentence =
+                "%s could take over%s."
+                        .formatted(
+                                Words.list(successors(), "or"),
+                                caveats.isEmpty() ? "" : ", but " + String.join(", and ", caveats));
+        return sure ? Claim.yes(sentence) : Claim.unknown(sentence);
+    }
+}
