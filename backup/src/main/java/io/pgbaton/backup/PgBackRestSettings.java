@@ -81,7 +81,7 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
 
     /** What was once called db2-path is pg2-path now, and both are understood. */
     private static final Pattern OTHER_SERVER =
-            Pattern.compile("(?m)^\\s*((?:pg|db)(?!1-)\\d+-[a-z-]+)\\s*=");
+            Pattern.compile("(?m)^\\h*+((?:pg|db)(?!1-)\\d+-[a-z-]+)\\s*=");
 
     /** These say what a single command does; the others are settings. */
     private static final Pattern INHERITED =

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 /** A cluster file that is refused, with everything that is wrong with it, in the file's order. */
 public final class InvalidSpec extends RuntimeException {
     private static final long serialVersionUID = 1L;
+    private static final int MOST_SHOWN = 100;
 
     private final transient List<Problem> problems;
     private final transient List<Correction> corrections;
@@ -36,30 +37,40 @@ public final class InvalidSpec extends RuntimeException {
     record Correction(int from, int to, String meant) {}
 
     InvalidSpec(List<Problem> problems, List<Correction> corrections) {
-        super(
-                problems.stream()
-                        .sorted(ORDER)
-                        .map(Problem::toString)
-                        .collect(Collectors.joining("\n")));
+        super(message(problems));
         this.problems = problems.stream().sorted(ORDER).toList();
         this.corrections = List.copyOf(corrections);
     }
 
     private static final Comparator<Problem> ORDER = Comparator.comparingInt(Problem::line);
 
+    private static String message(List<Problem> problems) {
+        String shown =
+                problems.stream()
+                        .sorted(ORDER)
+                        .limit(MOST_SHOWN)
+                        .map(Problem::toString)
+                        .collect(Collectors.joining("\n"));
+        return problems.size() > MOST_SHOWN
+                ? shown + "\nand " + (problems.size() - MOST_SHOWN) + " more problems"
+                : shown;
+    }
+
     /** The text that was refused, with what is certain put right. */
     String corrected(String yaml) {
-        StringBuilder text = new StringBuilder(yaml);
-        corrections.stream()
-                .distinct()
-                .sorted(Comparator.comparingInt(Correction::from).reversed())
-                .forEach(
-                        c ->
-                                text.replace(
-                                        yaml.offsetByCodePoints(0, c.from()),
-                                        yaml.offsetByCodePoints(0, c.to()),
-                                        c.meant()));
-        return text.toString();
+        StringBuilder text = new StringBuilder();
+        CodePointOffsets offsets = new CodePointOffsets(yaml);
+        int copied = 0;
+        for (Correction correction :
+                corrections.stream().sorted(Comparator.comparingInt(Correction::from)).toList()) {
+            int from = offsets.of(correction.from());
+            // A value with an anchor is reported once for each alias.
+            if (from >= copied) {
+                text.append(yaml, copied, from).append(correction.meant());
+                copied = offsets.of(correction.to());
+            }
+        }
+        return text.append(yaml, copied, yaml.length()).toString();
     }
 
     /** All of them, at least one. */

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -19,13 +20,22 @@ import org.yaml.snakeyaml.nodes.Tag;
  */
 final class MergeKeys {
 
+    private static final int LONGEST = 2 * ClusterSpecReader.LONGEST;
+
     private final Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private boolean found;
 
     private MergeKeys() {}
 
-    /** In all of a document; whether it had any. */
+    /**
+     * In all of a document; whether it had any.
+     *
+     * @throws YAMLException if its aliases make it too large to be read
+     */
     static boolean resolve(Node root) {
+        if (AliasExpansion.exceeds(root, LONGEST)) {
+            throw new YAMLException("its aliases expand to over " + LONGEST + " characters");
+        }
         MergeKeys keys = new MergeKeys();
         keys.visit(root);
         return keys.found;

@@ -14,6 +14,8 @@ public final class NearestName {
     public static Optional<String> to(String written, Collection<String> known) {
         int tolerated = Math.max(2, written.length() / 3);
         return known.stream()
+                // The distance is at least the difference in length, which costs nothing to find.
+                .filter(k -> Math.abs(written.length() - k.length()) <= tolerated)
                 .min(
                         Comparator.comparingInt((String k) -> distance(written, k))
                                 .thenComparing(k -> k))

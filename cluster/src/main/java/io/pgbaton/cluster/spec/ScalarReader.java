@@ -17,6 +17,9 @@ import org.yaml.snakeyaml.nodes.Tag;
 /** Makes a value of one YAML scalar, or says why not. */
 interface ScalarReader<T> {
 
+    /** A longer text is no misspelt name or address, and would overflow the patterns for those. */
+    int LONGEST_CORRECTED = 300;
+
     T of(ScalarNode scalar) throws Refused;
 
     /** Why a value is refused, and what to write instead. */
@@ -76,7 +79,7 @@ interface ScalarReader<T> {
             if (!shape.matcher(value).matches()) {
                 throw new Refused(
                         "\"" + shown(value) + "\" does not fit; write " + expected,
-                        plain.apply(value));
+                        value.length() > LONGEST_CORRECTED ? null : plain.apply(value));
             }
             return value;
         };
@@ -230,7 +233,7 @@ interface ScalarReader<T> {
             throw new Refused(
                     shown(scalar.getValue())
                             + " is read as a "
-                            + scalar.getTag().getValue().replaceAll(".*[:!]", "")
+                            + shown(scalar.getTag().getValue().replaceFirst("(?s)^.*[:!]", ""))
                             + "; put it in quotes if text is meant");
         }
         return scalar.getValue();

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class Typography {
 
     private static final Pattern BLANK =
-            Pattern.compile("(?U)[\\p{Zs}&&[^ ]]|(?<=\\S[^\\n]{0,199})\\t");
+            Pattern.compile("(?U)[\\p{Zs}&&[^ ]]|\\t(?<=\\S[^\\n]{0,199}\\t)");
 
     /** Zero-width and soft: nobody sees them. */
     private static final Pattern UNSEEN = Pattern.compile("[\\p{Cf}]");

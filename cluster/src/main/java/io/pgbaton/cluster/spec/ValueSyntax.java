@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class ValueSyntax {
 
     private static final String HOST_NAME = "[A-Za-z0-9_][A-Za-z0-9._-]{0,252}";
-    private static final String IPV6 = "[0-9A-Fa-f:]*:[0-9A-Fa-f:]*[0-9A-Fa-f.:]+";
+    private static final String IPV6 = "[0-9A-Fa-f]{0,45}:[0-9A-Fa-f.:]{1,45}";
     private static final Pattern HOST_PORT =
             Pattern.compile("(" + HOST_NAME + "|\\[" + IPV6 + "]):[1-9][0-9]{0,4}");
 

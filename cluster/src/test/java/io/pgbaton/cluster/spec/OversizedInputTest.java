@@ -1,0 +1,70 @@
+package io.pgbaton.cluster.spec;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
+
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Files within the size limit whose shape can make a reader take minutes or hours. The timeout only
+ * ends such a run; each is refused in about a second.
+ */
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class OversizedInputTest {
+
+    private static final String GOOD = ClusterFiles.text(3, "pg%d", "10.0.0.%d", "");
+
+    static Stream<Arguments> files() {
+        return Stream.of(
+                argumentSet(
+                        "nested lists",
+                        "[".repeat(200_000) + "]".repeat(200_000),
+                        "Depth exceeded"),
+                argumentSet(
+                        "nested mappings", GOOD + "---\n" + "{a: ".repeat(100_000), "is not YAML"),
+                argumentSet("many documents", "---\na: 1\n".repeat(50_000), "too many documents"),
+                argumentSet(
+                        "a host of colons",
+                        GOOD.replace("10.0.0.1", '"' + ":".repeat(400_000) + "x\""),
+                        "does not fit"),
+                argumentSet(
+                        "a long tag",
+                        GOOD.replace("10.0.0.1", "!" + "a".repeat(400_000) + " b"),
+                        "is read as a"),
+                argumentSet(
+                        "aliases of a long value",
+                        GOOD
+                                + "  restart: { command: [&a "
+                                + "a".repeat(200_000)
+                                + ", *a".repeat(60_000)
+                                + "] }\n",
+                        "aliases expand"),
+                argumentSet(
+                        "many values to correct",
+                        "# \uD83D\uDC18\n"
+                                + GOOD.replace(
+                                        "  nodes:\n",
+                                        "  nodes:\n" + "    - {port: '1'}\n".repeat(25_000)),
+                        "more problems"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    void shouldRefuse(String yaml, String reason) {
+        assertThatThrownBy(() -> readAsApplyDoes(yaml))
+                .isInstanceOf(InvalidSpec.class)
+                .hasMessageContaining(reason);
+    }
+
+    private static void readAsApplyDoes(String yaml) {
+        for (String document : Documents.of(yaml)) {
+            if (DocumentKind.of(document) == DocumentKind.CLUSTER) {
+                PlainText.read(document, text -> ClusterSpecReader.read(text, "the test"));
+            }
+        }
+    }
+}
