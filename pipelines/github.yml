@@ -5,6 +5,8 @@ on:
   pull_request:
   push:
     branches: [main]
+  # "Run workflow" on main deploys to staging and then to production: starting it is the approval.
+  workflow_dispatch:
 
 env:
   # A pgbaton-command-VERSION-ARCH.tar.gz of the version that your clusters run, and its line of SHA256SUMS.
@@ -35,7 +37,7 @@ jobs:
       - run: pipelines/check production
 
   staging:
-    if: github.event_name == 'push'
+    if: github.event_name != 'pull_request' && github.ref == 'refs/heads/main'
     needs: check
     environment: staging
     # A runner that reaches this cluster.
@@ -62,7 +64,9 @@ jobs:
 
   production:
     needs: staging
-    # Give it required reviewers: without an approval the job fails.
+    # A push reaches production only after a required reviewer of the environment has approved it. Private repositories have
+    # reviewers only with GitHub Enterprise: there, set the variable PRODUCTION_HAS_REVIEWERS to true, or else use "Run workflow".
+    if: github.event_name == 'workflow_dispatch' || !github.event.repository.private || vars.PRODUCTION_HAS_REVIEWERS == 'true'
     environment: production
     runs-on: [self-hosted, linux]
     timeout-minutes: 240
@@ -80,7 +84,8 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
-      - name: Somebody has approved this run
+      - name: A reviewer has approved this push
+        if: github.event_name != 'workflow_dispatch'
         env:
           TOKEN: ${{ github.token }}
         run: |

@@ -130,6 +130,27 @@ class PipelineCommandsTest {
                 .allMatch(rule -> "manual".equals(((Map<?, ?>) rule).get("when")));
     }
 
+    /** Only GitHub Enterprise has required reviewers for private repositories. */
+    @Test
+    void shouldTakeAManualRunOfMainForAnApprovalOnGitHub() throws IOException {
+        // When
+        Map<?, ?> production = job(GITHUB, "production");
+
+        // Then
+        assertThat(text(GITHUB)).contains("\n  workflow_dispatch:\n");
+        assertThat(job(GITHUB, "staging").get("if"))
+                .asString()
+                .endsWith("&& github.ref == 'refs/heads/main'");
+        assertThat(production.get("if"))
+                .asString()
+                .startsWith("github.event_name == 'workflow_dispatch' ||");
+        assertThat((List<?>) production.get("steps"))
+                .filteredOn(step -> step.toString().contains("pipelines/approved"))
+                .singleElement()
+                .extracting(step -> ((Map<?, ?>) step).get("if"))
+                .isEqualTo("github.event_name != 'workflow_dispatch'");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {GITHUB, GITHUB_RELEASE})
     void shouldLetGitHubWriteNoTextIntoAShell(String pipeline) throws IOException {
