@@ -14,6 +14,9 @@ test_packages=(postgresql-17-repmgr chromium chromium-driver kustomize shellchec
 pack_packages=(python3-pip binutils unzip)
 # Raise when the way the toolbox is built changes.
 toolbox_format=1
+# How debootstrap, apt and Maven report a download that failed.
+network_failure="Failed getting|Couldn't download|Failed to fetch|Unable to (fetch|locate)|Could not (transfer|resolve|connect)"
+network_failure+='|Unknown ?[Hh]ost|Network is unreachable|Connection (refused|reset|timed out)'
 
 # Sets $toolbox to the root to run in ("/" with PGBATON_TOOLBOX=host), building it when missing.
 ensure_toolbox() {
@@ -54,6 +57,13 @@ ensure_s3_server() {
 
 ensure_postgres_18() {
     from_conda postgresql/18 'postgresql=18' postgres || say "so there is no PostgreSQL 18 in the lab"
+}
+
+# For a lab that cannot do without it: ends before anything is built.
+require_postgres_18() {
+    from_conda postgresql/18 'postgresql=18' postgres ||
+        die "this needs PostgreSQL 18, which Debian 13 does not have and which could not be installed." \
+            "It comes from conda-forge, with micromamba on the PATH: https://mamba.readthedocs.io"
 }
 
 # The oldest that "pgbaton check" reads.
@@ -210,10 +220,26 @@ failed() {
 
 # What to look at where something could not be fetched or written, by its log.
 advice() {
+    local container='or run pgbaton in a debian:13 container (docs/lab.md).'
     if grep -q 'No space left' "$1"; then
         echo "The disk is full."
-    else
+    elif grep -qE 'Release signed by unknown key|keyring file not available' "$1"; then
+        echo "This machine does not have Debian 13's signing key. Install the package debian-archive-keyring" \
+            "from https://packages.debian.org/$suite/debian-archive-keyring, $container"
+    elif grep -q 'No such script' "$1"; then
+        echo "This debootstrap is too old to know Debian 13. Install a newer one, $container"
+    elif grep -q 'mounted with noexec or nodev' "$1"; then
+        echo "The cache folder is mounted with noexec or nodev. Name another one: PGBATON_CACHE=/somewhere."
+    elif grep -qE 'Release file .* is (not valid yet|expired)' "$1"; then
+        echo "Is this machine's clock right? It says $(date -u +'%F %T') UTC."
+    elif grep -qE 'Could not get lock|Unable to acquire the dpkg' "$1"; then
+        echo "Another program is installing packages on this machine. Wait until it has finished."
+    elif grep -qE 'PKIX path|[Cc]ertificate verif(y|ication) failed' "$1"; then
+        echo "A server's certificate is not trusted. If a proxy inspects TLS, put its CA certificate into /usr/local/share/ca-certificates."
+    elif grep -qE "$network_failure" "$1"; then
         echo "Is the network (and its proxy: http_proxy) all right?"
+    else
+        echo "The cause is in the last lines of the log."
     fi
 }
 

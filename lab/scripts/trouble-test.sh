@@ -65,6 +65,27 @@ expect "no network to fetch the toolbox from" \
 [[ -z $(find "$work/cache/toolbox" -mindepth 1 -maxdepth 1 -type d) ]] ||
     { failed=$((failed + 1)) && echo "trouble-test: no network: a half toolbox was left" >&2; }
 
+# A debootstrap that fails as the one of an older or differently set up machine does.
+mkdir -p "$work/old"
+printf '#!/bin/sh\necho "E: $FAILURE"\nexit 1\n' >"$work/old/debootstrap"
+chmod +x "$work/old/debootstrap"
+old_machine() { env "PATH=$work/old:$PATH" "FAILURE=$1" PGBATON_CACHE="$work/cache" "$here/pgbaton" toolbox true; }
+
+expect "a keyring without Debian 13's key" \
+    "does not have Debian 13's signing key|debian-archive-keyring" \
+    old_machine "Release signed by unknown key (key id 762F67A0B2C39DE4)"
+expect "a debootstrap that does not know Debian 13" \
+    "too old to know Debian 13" \
+    old_machine "No such script: /usr/share/debootstrap/scripts/trixie"
+expect "a failure that has nothing to do with the network" \
+    "Tried to extract package|The cause is in the last lines of the log" \
+    old_machine "Tried to extract package, but tar failed."
+
+expect "PostgreSQL 18 without micromamba" \
+    "this needs PostgreSQL 18|micromamba on the PATH" \
+    bash -c 'here=$1 && . "$1/lab/scripts/common.sh" && . "$1/lab/scripts/toolbox.sh" && toolbox=$2 PATH=$2 && require_postgres_18' \
+    - "$here" "$work/few"
+
 expect "a JDK for the packages that is none" \
     "PGBATON_JDK=$work/few: this is no JDK|unset PGBATON_JDK" \
     env PGBATON_JDK="$work/few" "$here/pgbaton" packages
