@@ -396,6 +396,10 @@
       </activation>
       <properties>
         <quarkus.native.enabled>true</quarkus.native.enabled>
+        <!-- The default, x86-64-v3, aborts on the CPU types that Proxmox and QEMU emulate by default. -->
+        <quarkus.native.march>compatibility</quarkus.native.march>
+        <!-- The build fixes the TLS groups; the JDK's default is a costly post-quantum exchange. -->
+        <quarkus.native.additional-build-args>-J-Djdk.tls.namedGroups=x25519\,secp256r1\,secp384r1\,secp521r1</quarkus.native.additional-build-args>
         <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
       </properties>
     </profile>

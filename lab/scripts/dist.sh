@@ -50,13 +50,17 @@ check_versions() {
 
 # All that comes before GraalVM: what keeps a service from becoming a native executable shows here already, also with --jars.
 native_sources() {
-    local service file
+    local service file option
     say "dist: what native executables are made from"
     ./pgbaton mvn -B -q -Dstyle.color=never -Dquick -Dnative -Dquarkus.native.sources-only=true -Dquarkus.native.container-build=true \
         -pl "$(IFS=, && echo "${services[*]}")" -am package
     for service in "${services[@]}"; do
         for file in "$service"/target/native-sources/{native-image.args,native-builder.image}; do
             [[ -s $file ]] || die "Quarkus has not written $file." "Has its version changed? See native_sources in lab/scripts/dist.sh."
+        done
+        for option in -march=compatibility -J-Djdk.tls.namedGroups=x25519,secp256r1,; do
+            grep -qF -- "$option" "$service/target/native-sources/native-image.args" ||
+                die "$service would be built without $option." "See the profile native in pom.xml."
         done
     done
 }

@@ -26,6 +26,7 @@ import io.pgbaton.lab.server.RestartScript;
 import io.pgbaton.lab.server.S3Server;
 import io.pgbaton.lab.server.Secrets;
 import io.pgbaton.lab.server.Server;
+import io.pgbaton.lab.server.ServiceKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -316,6 +317,12 @@ public final class Lab implements AutoCloseable {
     public Optional<PostgresServer> primary() {
         List<PostgresServer> writable = new ClusterInspector(servers.postgres()).writable();
         return writable.size() == 1 ? Optional.of(writable.getFirst()) : Optional.empty();
+    }
+
+    /** Whether services of this kind run as native executables. */
+    public boolean runsNative(ServiceKind kind) {
+        return servers.services().stream()
+                .anyMatch(service -> service.kind() == kind && service.isNative());
     }
 
     public PgBouncerServer pgbouncer() {

@@ -10,4 +10,7 @@ public interface ChaosListener {
 
     /** Something is wrong that is no round's alone. */
     default void found(Violation violation) {}
+
+    /** A planned fault is left out. */
+    default void skipped(ChaosReport.NotInjected fault) {}
 }

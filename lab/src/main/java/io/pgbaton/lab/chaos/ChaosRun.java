@@ -6,7 +6,9 @@ import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.SmallDisk;
 import io.pgbaton.lab.chaos.RoundResult.Outcome;
 import io.pgbaton.lab.chaos.fault.FaultKind;
+import io.pgbaton.lab.chaos.fault.Faults;
 import io.pgbaton.lab.chaos.fault.PendingStarts;
+import io.pgbaton.lab.chaos.fault.PlannedFault;
 import io.pgbaton.lab.chaos.history.Violation;
 import io.pgbaton.lab.chaos.history.Violation.Kind;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
@@ -19,7 +21,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -40,6 +44,7 @@ public final class ChaosRun {
     private final ChaosListener listener;
     private final List<RoundResult> results = new CopyOnWriteArrayList<>();
     private final List<Violation> besides = new CopyOnWriteArrayList<>();
+    private final List<ChaosReport.NotInjected> notInjected = new CopyOnWriteArrayList<>();
     private volatile boolean stopped;
 
     /**
@@ -70,7 +75,7 @@ public final class ChaosRun {
 
     /** What has come of it so far. */
     public ChaosReport report() {
-        return new ChaosReport(plan.seed(), results, besides);
+        return new ChaosReport(plan.seed(), results, besides, notInjected);
     }
 
     /**
@@ -93,11 +98,13 @@ public final class ChaosRun {
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
         new FullStrength(lab, etcd).await();
         for (int i = first; i < plan.rounds().size(); i++) {
+            List<PlannedFault> faults = injectable(lab, i);
+            if (faults.isEmpty()) {
+                continue;
+            }
             RoundResult result;
             try {
-                result =
-                        new Round(lab, i + 1, plan.rounds().get(i), earlierRounds, pendingStarts)
-                                .run();
+                result = new Round(lab, i + 1, faults, earlierRounds, pendingStarts).run();
             } catch (RuntimeException e) {
                 failed(lab, i, e);
                 return i + 1;
@@ -124,6 +131,22 @@ public final class ChaosRun {
         }
         settled(lab, earlierRounds, etcd);
         return plan.rounds().size();
+    }
+
+    /** The faults of a round that this lab can inject; the others are reported. */
+    private List<PlannedFault> injectable(Lab lab, int round) {
+        List<PlannedFault> faults = new ArrayList<>();
+        for (PlannedFault fault : plan.rounds().get(round)) {
+            Optional<String> obstacle = Faults.obstacle(fault.kind(), lab);
+            if (obstacle.isEmpty()) {
+                faults.add(fault);
+            } else {
+                var skipped = new ChaosReport.NotInjected(round + 1, fault.kind(), obstacle.get());
+                notInjected.add(skipped);
+                listener.skipped(skipped);
+            }
+        }
+        return faults;
     }
 
     /** A round that could not be run to its end says nothing of the cluster for certain. */

@@ -83,13 +83,23 @@ public final class ChaosCommand implements Callable<Integer> {
         }
         ChaosReport report = run.report();
         reporter.finish(report);
-        boolean clean = report.violations().isEmpty();
-        Screen.say(
-                clean
-                        ? "no violation (seed %d)".formatted(plan.seed())
-                        : "%d violations; the same again: %s"
-                                .formatted(report.violations().size(), again(plan)));
-        return clean ? 0 : 1;
+        Screen.say(verdict(report, plan));
+        return report.passed() ? 0 : 1;
+    }
+
+    private String verdict(ChaosReport report, FaultPlan plan) {
+        if (!report.violations().isEmpty()) {
+            return "%d violations; the same again: %s"
+                    .formatted(report.violations().size(), again(plan));
+        }
+        if (report.rounds().isEmpty()) {
+            return "nothing was tested: none of the faults could be injected";
+        }
+        int skipped = report.notInjected().size();
+        return "no violation (seed %d)".formatted(plan.seed())
+                + (skipped == 0
+                        ? ""
+                        : "; %d of %d faults were not injected".formatted(skipped, plan.size()));
     }
 
     /** Ctrl-C, or SIGTERM: the lab is taken down at the same time, by its own hook. */

@@ -30,6 +30,14 @@ final class ChaosJson {
                                             .put("folder", folder(round)));
         }
         report.atEnd().forEach(violation -> violation(violations.addObject(), violation));
+        ArrayNode notInjected = root.putArray("notInjected");
+        for (ChaosReport.NotInjected fault : report.notInjected()) {
+            notInjected
+                    .addObject()
+                    .put("kind", fault.kind().label())
+                    .put("round", fault.round())
+                    .put("reason", fault.reason());
+        }
         try {
             return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
         } catch (JsonProcessingException e) {

@@ -24,6 +24,7 @@ final class ChaosReporter implements ChaosListener {
     private boolean begun;
     private final List<RoundResult> soFar = new ArrayList<>();
     private final List<Violation> besides = new ArrayList<>();
+    private final List<ChaosReport.NotInjected> notInjected = new ArrayList<>();
     private final AtomicBoolean finished = new AtomicBoolean();
 
     /**
@@ -53,13 +54,21 @@ final class ChaosReporter implements ChaosListener {
         }
         Duration elapsed = Duration.ofNanos(System.nanoTime() - begin);
         Screen.detail(progress.after(result.number(), elapsed));
-        write(new ChaosReport(progress.plan().seed(), soFar, besides));
+        write(new ChaosReport(progress.plan().seed(), soFar, besides, notInjected));
     }
 
     @Override
     public void found(Violation violation) {
         besides.add(violation);
         Screen.say(violation.toString());
+    }
+
+    @Override
+    public void skipped(ChaosReport.NotInjected fault) {
+        notInjected.add(fault);
+        Screen.show(
+                "%4d  not injected: %s; %s"
+                        .formatted(fault.round(), fault.kind().label(), fault.reason()));
     }
 
     /** Shows what came of it: once, whichever thread is the first. */

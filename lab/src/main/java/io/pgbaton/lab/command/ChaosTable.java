@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The results of a chaos run for a person: a line a round, then one for each kind of fault. */
 final class ChaosTable {
@@ -64,6 +65,13 @@ final class ChaosTable {
                                 "gap min/median/max, ms",
                                 "lost"));
         byKind.forEach((kind, rounds) -> lines.add(row(kind, rounds)));
+        report.notInjected().stream()
+                .collect(
+                        Collectors.groupingBy(
+                                fault -> fault.kind().label(), TreeMap::new, Collectors.counting()))
+                .forEach(
+                        (kind, count) ->
+                                lines.add("%-26s %5d not injected".formatted(kind, count)));
         return lines;
     }
 

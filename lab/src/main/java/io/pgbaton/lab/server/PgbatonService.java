@@ -148,8 +148,16 @@ public record PgbatonService(
         return AotCache.of(kind.module(), List.of(jar().getParent()), run);
     }
 
-    /** The native executable, where one was built after the jar. */
+    /** Whether it runs as a native executable, to which no Java agent can be attached. */
+    public boolean isNative() {
+        return executable().isPresent();
+    }
+
+    /** The native executable, where one was built after the jar and no JVM options are given. */
     private Optional<Path> executable() {
+        if (!jvmOptions.isEmpty()) {
+            return Optional.empty();
+        }
         Path target = checkout.resolve(kind.module()).resolve("target");
         try (DirectoryStream<Path> built = Files.newDirectoryStream(target, "pgbaton-*-runner")) {
             for (Path path : built) {

@@ -34,7 +34,8 @@ class ChaosResultsTest {
                                     List.of(new Violation(Kind.LOST_WRITE, "append 1 is missing")),
                                     FaultKind.KAFKA_LOSS,
                                     FaultKind.ETCD_MEMBER)),
-                    List.of(new Violation(Kind.LOST_HISTORY, "list 1")));
+                    List.of(new Violation(Kind.LOST_HISTORY, "list 1")),
+                    List.of());
 
     @Test
     void shouldTellAProgramEachFaultAndEachViolation() throws IOException {
@@ -52,6 +53,27 @@ class ChaosResultsTest {
         assertThat(json.path("violations"))
                 .extracting(violation -> violation.path("kind").asText())
                 .containsExactly("lost-write", "lost-history");
+    }
+
+    @Test
+    void shouldCountAFaultThatWasNotInjectedNeitherAsAViolationNorAsAPass() throws IOException {
+        // Given
+        ChaosReport report =
+                new ChaosReport(
+                        7,
+                        List.of(),
+                        List.of(),
+                        List.of(new ChaosReport.NotInjected(1, FaultKind.CLOCK_STEP, "native")));
+
+        // When
+        JsonNode json = new ObjectMapper().readTree(ChaosJson.write(report));
+
+        // Then
+        assertThat(report.passed()).isFalse();
+        assertThat(json.path("violations")).isEmpty();
+        assertThat(json.path("faults")).isEmpty();
+        assertThat(json.at("/notInjected/0/kind").asText()).isEqualTo("clock-step");
+        assertThat(ChaosTable.of(report).getLast()).matches("clock-step +1 not injected");
     }
 
     @Test

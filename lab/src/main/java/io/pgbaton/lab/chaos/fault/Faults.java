@@ -1,8 +1,20 @@
 package io.pgbaton.lab.chaos.fault;
 
+import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.server.ServiceKind;
+import java.util.Optional;
+
 /** Makes planned faults real. */
 public final class Faults {
     private Faults() {}
+
+    /** Why faults of this kind cannot be injected into this lab; empty if they can. */
+    public static Optional<String> obstacle(FaultKind kind, Lab lab) {
+        return kind == FaultKind.CLOCK_STEP && lab.runsNative(ServiceKind.FAILOVER_COORDINATOR)
+                ? Optional.of(
+                        "the coordinators are native executables, and only a JVM's clock can be set")
+                : Optional.empty();
+    }
 
     /** The fault, aimed at those who play the parts now. Nothing is touched yet. */
     public static Fault aim(PlannedFault planned, ClusterRoles roles) {
