@@ -122,7 +122,7 @@ public class Coordinator {
                         publisher,
                         bootstrap.getSourceOrdinal() > OWN_SETTINGS,
                         () -> !deciding().isEmpty(),
-                        () -> new Topics(brokers).create());
+                        new Topics(brokers)::ensure);
         this.feed = new ClusterFeed(store, this::seen);
         this.oldCopies = new StoreRollback(store, instance, Clock.systemUTC());
         feed.onLoss(this::lost);

@@ -4,6 +4,7 @@ import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.connect.bus.EventRecord;
 import io.pgbaton.connect.bus.KafkaFailures;
+import io.pgbaton.connect.bus.KafkaSettings;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.MalformedEvent;
 import io.pgbaton.events.Topic;
@@ -35,6 +36,7 @@ public final class KafkaFeed implements EventFeed {
 
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    private static final int REQUEST_MILLIS = 5_000;
 
     private static final Map<String, Object> OWN =
             Map.of(
@@ -48,10 +50,6 @@ public final class KafkaFeed implements EventFeed {
                     false,
                     ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                     "earliest",
-                    ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                    8_000,
-                    ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                    5_000,
                     ConsumerConfig.ENABLE_METRICS_PUSH_CONFIG,
                     false);
 
@@ -190,6 +188,9 @@ public final class KafkaFeed implements EventFeed {
         Map<String, Object> settings = new HashMap<>(brokers.settings());
         settings.keySet().removeIf(name -> name.startsWith("group."));
         settings.putAll(OWN);
+        int request = Math.max(REQUEST_MILLIS, KafkaSettings.requestMillis(brokers));
+        settings.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, request);
+        settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, request * 8 / 5);
         settings.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers.bootstrap());
         return settings;
     }

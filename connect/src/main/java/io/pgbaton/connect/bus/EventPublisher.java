@@ -10,10 +10,13 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
@@ -30,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * Publishes events to Kafka, from a thread of its own. {@link #publish} never blocks and never
  * throws; while Kafka is away events wait in a bounded queue (observations are dropped first) and
  * go out, oldest first, once it is back. An event may be delivered twice, with the same {@code
- * ce_id}.
+ * ce_id}. Nothing is sent to a topic before it exists; the events of a topic that Kafka refuses to
+ * create wait, without holding up the others.
  */
 public final class EventPublisher implements AutoCloseable {
 
@@ -44,12 +48,13 @@ public final class EventPublisher implements AutoCloseable {
 
     private final String source;
     private final Supplier<Producer<String, byte[]>> producers;
-    private final BooleanSupplier createTopics;
+    private final TopicGate topics;
     private final Outbox outbox = new Outbox(CAPACITY);
     private final Semaphore inFlight = new Semaphore(IN_FLIGHT);
     private final Thread thread;
     private volatile boolean closed;
     private final LongAdder published = new LongAdder();
+    private final Set<Topic> unauthorized = ConcurrentHashMap.newKeySet();
     private volatile long failingSince;
     private volatile boolean failing;
     private volatile boolean broken;
@@ -63,16 +68,18 @@ public final class EventPublisher implements AutoCloseable {
         this(
                 source,
                 () -> new KafkaProducer<>(KafkaSettings.producer(brokers)),
-                () -> new Topics(brokers).create());
+                new Topics(brokers)::ensure,
+                System::nanoTime);
     }
 
     EventPublisher(
             String source,
             Supplier<Producer<String, byte[]>> producers,
-            BooleanSupplier createTopics) {
+            Supplier<Topics.State> ensureTopics,
+            LongSupplier nanos) {
         this.source = source;
         this.producers = producers;
-        this.createTopics = createTopics;
+        this.topics = new TopicGate(ensureTopics, outbox, nanos);
         this.thread = Thread.ofVirtual().name("event-publisher").start(this::run);
     }
 
@@ -126,7 +133,8 @@ public final class EventPublisher implements AutoCloseable {
 
     private void run() {
         try {
-            while (!closed || outbox.size() > 0) {
+            while (!closed || outbox.sendable() > 0) {
+                awaitTopics();
                 Producer<String, byte[]> producer = open();
                 try {
                     send(producer);
@@ -139,6 +147,16 @@ public final class EventPublisher implements AutoCloseable {
         }
     }
 
+    private void awaitTopics() throws InterruptedException {
+        for (Optional<String> why = topics.check(failing);
+                why.isPresent();
+                why = topics.check(true)) {
+            failed(why.get());
+            outbox.dropObservations();
+            Thread.sleep(BACKOFF);
+        }
+    }
+
     private Producer<String, byte[]> open() throws InterruptedException {
         while (true) {
             try {
@@ -147,7 +165,7 @@ public final class EventPublisher implements AutoCloseable {
                 failingSince = System.nanoTime();
                 return producer;
             } catch (KafkaException e) {
-                failed(e);
+                failed(KafkaFailures.of(e));
                 Thread.sleep(BACKOFF);
             }
         }
@@ -155,13 +173,12 @@ public final class EventPublisher implements AutoCloseable {
 
     /** Sends until it is closed, or the producer has to be renewed. */
     private void send(Producer<String, byte[]> producer) throws InterruptedException {
-        boolean topicsThere = createTopics.getAsBoolean();
         warmUp(producer);
         while (!broken) {
             if (failing) {
                 Thread.sleep(BACKOFF);
-                topicsThere = topicsThere || createTopics.getAsBoolean();
             }
+            topics.check(failing);
             if (!inFlight.tryAcquire(100, TimeUnit.MILLISECONDS)) {
                 continue;
             }
@@ -187,8 +204,8 @@ public final class EventPublisher implements AutoCloseable {
     }
 
     /** Has the topics' metadata fetched now, so that the first event does not wait for it. */
-    private static void warmUp(Producer<String, byte[]> producer) {
-        for (Topic topic : Topic.values()) {
+    private void warmUp(Producer<String, byte[]> producer) {
+        for (Topic topic : topics.usable()) {
             try {
                 producer.partitionsFor(topic.kafkaName());
             } catch (KafkaException e) {
@@ -203,9 +220,17 @@ public final class EventPublisher implements AutoCloseable {
         inFlight.release();
         if (e == null) {
             published.increment();
+            unauthorized.remove(entry.topic());
             if (failing) {
                 failing = false;
                 LOG.infof("Kafka takes events again queued=%d dropped=%d", queued(), dropped());
+            }
+        } else if (e instanceof AuthorizationException) {
+            outbox.drop();
+            if (unauthorized.add(entry.topic())) {
+                LOG.errorf(
+                        "not authorized to write to a topic, so its events are dropped; grant the ACLs of docs/kafka.md topic=%s",
+                        entry.topic().kafkaName());
             }
         } else if (hopeless(e)) {
             outbox.drop();
@@ -214,7 +239,7 @@ public final class EventPublisher implements AutoCloseable {
                     EventType.of(entry.envelope().data()).type(), e);
         } else {
             broken = broken || !(e instanceof RetriableException);
-            failed(e);
+            failed(KafkaFailures.of(e));
             outbox.putBack(entry);
         }
     }
@@ -223,15 +248,14 @@ public final class EventPublisher implements AutoCloseable {
     private static boolean hopeless(Exception e) {
         return e instanceof RecordTooLargeException
                 || e instanceof InvalidTopicException
-                || e instanceof AuthorizationException
                 || e instanceof UncheckedIOException;
     }
 
-    private void failed(Exception e) {
+    private void failed(String reason) {
         if (!failing) {
             failing = true;
             failingSince = System.nanoTime();
-            LOG.warnf("Kafka takes no events, they are kept reason=%s", KafkaFailures.of(e));
+            LOG.warnf("Kafka takes no events, they are kept reason=%s", reason);
         } else if (System.nanoTime() - failingSince > RENEW_AFTER.toNanos()) {
             broken = true;
         }

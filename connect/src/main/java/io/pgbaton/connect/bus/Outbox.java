@@ -6,7 +6,9 @@ import io.pgbaton.events.EventType;
 import io.pgbaton.events.Topic;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,10 @@ final class Outbox {
     /** Where what waits at leisure stands. */
     private final Map<Subject, Long> leisurely = new HashMap<>();
 
+    /** The events of topics that cannot be used now; they are not in the way of the others. */
+    private final TreeMap<Long, Envelope> held = new TreeMap<>();
+
+    private Set<Topic> unusable = Set.of();
     private long sequence;
     private long dueUpTo;
     private long dueAt = Long.MAX_VALUE;
@@ -37,8 +43,12 @@ final class Outbox {
 
     /** An event with its place in the order. */
     record Entry(long sequence, Envelope envelope) {
+        Topic topic() {
+            return EventType.of(envelope.data()).topic();
+        }
+
         boolean observation() {
-            return EventType.of(envelope.data()).topic() == Topic.OBSERVATIONS;
+            return topic() == Topic.OBSERVATIONS;
         }
     }
 
@@ -127,7 +137,33 @@ final class Outbox {
         return new Entry(first.getKey(), first.getValue());
     }
 
+    /** From now on the events of these topics, and only these, wait; observations are dropped. */
+    synchronized void holdBack(Set<Topic> topics) {
+        if (topics.equals(unusable)) {
+            return;
+        }
+        unusable = Set.copyOf(topics);
+        TreeMap<Long, Envelope> all = new TreeMap<>();
+        for (TreeMap<Long, Envelope> part : List.of(news, observations, held)) {
+            all.putAll(part);
+            part.clear();
+        }
+        all.forEach((place, envelope) -> put(new Entry(place, envelope)));
+        notifyAll();
+    }
+
+    /** Drops the waiting observations, which would be stale by the time they could be sent. */
+    synchronized void dropObservations() {
+        dropped += observations.size();
+        observations.clear();
+    }
+
     synchronized int size() {
+        return sendable() + held.size();
+    }
+
+    /** How many events wait that are not held back. */
+    synchronized int sendable() {
         return news.size() + observations.size();
     }
 
@@ -141,9 +177,17 @@ final class Outbox {
     }
 
     private void put(Entry entry) {
-        (entry.observation() ? observations : news).put(entry.sequence(), entry.envelope());
+        if (!unusable.contains(entry.topic())) {
+            (entry.observation() ? observations : news).put(entry.sequence(), entry.envelope());
+        } else if (entry.observation()) {
+            dropped++;
+        } else {
+            held.put(entry.sequence(), entry.envelope());
+        }
         if (size() > capacity) {
-            (observations.isEmpty() ? news : observations).pollFirstEntry();
+            // Held events give way to observations once they fill half of the queue.
+            TreeMap<Long, Envelope> victims = observations.isEmpty() ? news : observations;
+            (victims.isEmpty() || held.size() > capacity / 2 ? held : victims).pollFirstEntry();
             dropped++;
         }
     }

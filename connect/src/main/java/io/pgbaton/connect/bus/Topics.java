@@ -4,105 +4,190 @@ import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.events.Topic;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jboss.logging.Logger;
 
 /**
- * Creates the topics that are missing; one that exists is left as its owner set it. The replication
- * factor is the broker's default.
- *
- * @param partitions of each new topic; a cluster's events stay in order, since its name is the key
+ * Creates the topics that are missing, each with one partition and the broker's default replication
+ * factor, and sets the retention of those that the broker has created by itself. Thread-safe.
  */
-public record Topics(Brokers brokers, int partitions) {
+public final class Topics {
 
     private static final Logger LOG = Logger.getLogger(Topics.class);
-    private static final Duration DEADLINE = Duration.ofSeconds(5);
 
-    /** One partition each. */
+    private final Brokers brokers;
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
     public Topics(Brokers brokers) {
-        this(brokers, 1);
+        this.brokers = brokers;
     }
 
-    /**
-     * Creates what is missing; blocks for 5 s at most.
-     *
-     * @return whether all topics are there now
-     */
-    public boolean create() {
-        try (Admin admin = Admin.create(KafkaSettings.admin(brokers))) {
-            Set<String> there = get(admin.listTopics().names());
-            List<NewTopic> missing =
-                    Arrays.stream(Topic.values())
-                            .filter(topic -> !there.contains(topic.kafkaName()))
-                            .map(this::declare)
-                            .toList();
-            admin.createTopics(missing).values().values().forEach(Topics::created);
+    /** What a check of the topics has found. */
+    public sealed interface State {
+
+        /** Kafka did not answer, or did not accept the login. */
+        record Unreachable(String reason) implements State {}
+
+        /**
+         * Kafka has answered for each topic.
+         *
+         * @param refused the topics that cannot be used, each with the reason; all others exist
+         */
+        record Checked(Map<Topic, String> refused) implements State {}
+    }
+
+    /** Creates and configures what is missing; each request has a timeout of a few seconds. */
+    public State ensure() {
+        try {
+            Admin admin = Admin.create(KafkaSettings.admin(brokers));
+            try {
+                return ensure(admin);
+            } finally {
+                admin.close(Duration.ZERO);
+            }
+        } catch (KafkaException e) {
+            return new State.Unreachable(KafkaFailures.of(e));
+        }
+    }
+
+    private State ensure(Admin admin) {
+        var described =
+                admin.describeTopics(Arrays.stream(Topic.values()).map(Topic::kafkaName).toList())
+                        .topicNameValues();
+        Map<Topic, String> refused = new EnumMap<>(Topic.class);
+        Set<Topic> existing = EnumSet.noneOf(Topic.class);
+        for (Topic topic : Topic.values()) {
+            try {
+                if (exists(Objects.requireNonNull(described.get(topic.kafkaName())))) {
+                    existing.add(topic);
+                } else {
+                    create(admin, topic);
+                }
+            } catch (ApiException e) {
+                refused.put(topic, refusal(e));
+            }
+        }
+        var configs =
+                admin.describeConfigs(existing.stream().map(Topics::resource).toList()).values();
+        for (Topic topic : existing) {
+            configure(admin, topic, Objects.requireNonNull(configs.get(resource(topic))));
+        }
+        return new State.Checked(refused);
+    }
+
+    private static boolean exists(KafkaFuture<?> description) {
+        try {
+            get(description);
             return true;
-        } catch (KafkaException | TimeoutException e) {
-            LOG.debugf("topics not created bootstrap=%s reason=%s", brokers, KafkaFailures.of(e));
+        } catch (UnknownTopicOrPartitionException e) {
             return false;
         }
     }
 
-    /** How a topic is declared. */
-    NewTopic declare(Topic topic) {
-        return new NewTopic(topic.kafkaName(), Optional.of(partitions), Optional.empty())
-                .configs(settings(topic));
+    /** Throws what is no answer about one topic, but a failure of the connection. */
+    private static String refusal(ApiException e) {
+        if (e instanceof RetriableException || e instanceof AuthenticationException) {
+            throw e;
+        }
+        return e instanceof TopicAuthorizationException
+                ? "not authorized to describe or create it"
+                : KafkaFailures.of(e);
     }
 
-    private static Map<String, String> settings(Topic topic) {
-        return switch (topic) {
-            case OBSERVATIONS -> kept(Duration.ofMinutes(10), Duration.ofMinutes(2));
-            case TOPOLOGY ->
-                    Map.of(
-                            TopicConfig.CLEANUP_POLICY_CONFIG,
-                            TopicConfig.CLEANUP_POLICY_COMPACT,
-                            TopicConfig.SEGMENT_MS_CONFIG,
-                            millis(Duration.ofHours(1)));
-            case RECOVERY, POOLS, ALERTS, BACKUPS -> kept(Duration.ofDays(30), Duration.ofDays(1));
-        };
-    }
-
-    /** Whole segments are deleted, the newest never: it has to be closed in time. */
-    private static Map<String, String> kept(Duration retention, Duration segment) {
-        return Map.of(
-                TopicConfig.CLEANUP_POLICY_CONFIG,
-                TopicConfig.CLEANUP_POLICY_DELETE,
-                TopicConfig.RETENTION_MS_CONFIG,
-                millis(retention),
-                TopicConfig.SEGMENT_MS_CONFIG,
-                millis(segment));
-    }
-
-    private static String millis(Duration duration) {
-        return Long.toString(duration.toMillis());
-    }
-
-    private static void created(KafkaFuture<Void> creation) {
+    private void create(Admin admin, Topic topic) {
         try {
-            get(creation);
+            apply(
+                    topic,
+                    settings -> {
+                        NewTopic declared =
+                                new NewTopic(topic.kafkaName(), Optional.of(1), Optional.empty())
+                                        .configs(settings);
+                        get(admin.createTopics(List.of(declared)).all());
+                    });
         } catch (TopicExistsException e) {
-            LOG.debug("topic created by another", e);
-        } catch (TimeoutException e) {
-            throw new KafkaException(e);
+            LOG.debugf("another service has created the topic topic=%s", topic.kafkaName());
         }
     }
 
-    private static <T> T get(KafkaFuture<T> future) throws TimeoutException {
+    /** A topic whose retention cannot be checked or set still takes events. */
+    private void configure(Admin admin, Topic topic, KafkaFuture<Config> current) {
         try {
-            return future.get(DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
+            if (TopicRetention.needsSetting(topic, get(current))) {
+                apply(topic, settings -> alter(admin, topic, settings));
+                LOG.infof(
+                        "set the retention of a topic that had the broker's defaults topic=%s",
+                        topic.kafkaName());
+            }
+        } catch (ApiException e) {
+            warnOnce("cannot check or set the retention of a topic", topic, e);
+        }
+    }
+
+    private static void alter(Admin admin, Topic topic, Map<String, String> settings) {
+        List<AlterConfigOp> changes =
+                settings.entrySet().stream()
+                        .map(setting -> new ConfigEntry(setting.getKey(), setting.getValue()))
+                        .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+                        .toList();
+        get(admin.incrementalAlterConfigs(Map.of(resource(topic), changes)).all());
+    }
+
+    /** Hosted Kafka services have a minimum for {@code segment.ms}; then it is left to them. */
+    void apply(Topic topic, Consumer<Map<String, String>> request) {
+        Map<String, String> settings = new HashMap<>(TopicRetention.settings(topic));
+        try {
+            request.accept(Map.copyOf(settings));
+        } catch (PolicyViolationException | InvalidConfigurationException e) {
+            settings.remove(TopicConfig.SEGMENT_MS_CONFIG);
+            request.accept(settings);
+            warnOnce(
+                    "Kafka refused segment.ms, so events will be deleted later than usual",
+                    topic,
+                    e);
+        }
+    }
+
+    private void warnOnce(String message, Topic topic, KafkaException cause) {
+        if (warned.add(message + topic)) {
+            LOG.warnf("%s topic=%s reason=%s", message, topic.kafkaName(), KafkaFailures.of(cause));
+        }
+    }
+
+    private static ConfigResource resource(Topic topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic.kafkaName());
+    }
+
+    /** The client completes each future within its {@code default.api.timeout.ms}. */
+    private static <T> T get(KafkaFuture<T> future) {
+        try {
+            return future.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new KafkaException(e);

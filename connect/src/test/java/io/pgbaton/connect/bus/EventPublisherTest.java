@@ -6,12 +6,15 @@ import static org.awaitility.Awaitility.await;
 import io.pgbaton.events.AlertResolved;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.EventCodec;
+import io.pgbaton.events.NodeRejoined;
+import io.pgbaton.events.Topic;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -24,9 +27,12 @@ import org.junit.jupiter.api.Test;
 
 class EventPublisherTest {
 
+    private static final Topics.State ALL_EXIST = new Topics.State.Checked(Map.of());
+
     private final List<MockProducer<String, byte[]>> producers = new CopyOnWriteArrayList<>();
-    private final EventPublisher publisher =
-            new EventPublisher("/pgbaton/test/a", this::producer, () -> true);
+    private final AtomicLong nanos = new AtomicLong();
+    private volatile Topics.State topics = ALL_EXIST;
+    private EventPublisher publisher = start();
 
     @AfterEach
     void close() {
@@ -98,6 +104,63 @@ class EventPublisherTest {
         // Then
         await().untilAsserted(() -> assertThat(publisher.dropped()).isEqualTo(1));
         assertThat(publisher.queued()).isZero();
+    }
+
+    @Test
+    void shouldOpenNoProducerUntilTheTopicsExist() {
+        // Given
+        restartWith(new Topics.State.Unreachable("timed out"));
+
+        // When
+        publisher.publish(event("n1"));
+        await().until(publisher::failing);
+
+        // Then
+        assertThat(producers).isEmpty();
+
+        // When
+        topics = ALL_EXIST;
+
+        // Then
+        await().until(() -> completeNext());
+        assertThat(publisher.published()).isOne();
+    }
+
+    @Test
+    void shouldHoldBackOnlyTheEventsOfARefusedTopic() {
+        // Given
+        restartWith(new Topics.State.Checked(Map.of(Topic.ALERTS, "not authorized")));
+
+        // When
+        publisher.publish(event("n1"));
+        publisher.publish(new NodeRejoined("orders", "pg1", 2, "rewound", Instant.EPOCH));
+        await().until(() -> completeNext());
+
+        // Then
+        assertThat(newest().history())
+                .extracting(ProducerRecord::topic)
+                .containsExactly("pgbaton.recovery");
+        assertThat(publisher.queued()).isOne();
+
+        // When
+        topics = ALL_EXIST;
+        nanos.addAndGet(TopicGate.RECHECK.toNanos());
+
+        // Then
+        await().until(() -> completeNext());
+        assertThat(newest().history().getLast().topic()).isEqualTo("pgbaton.alerts");
+        assertThat(publisher.dropped()).isZero();
+    }
+
+    private EventPublisher start() {
+        return new EventPublisher("/pgbaton/test/a", this::producer, () -> topics, nanos::get);
+    }
+
+    private void restartWith(Topics.State state) {
+        publisher.close();
+        producers.clear();
+        topics = state;
+        publisher = start();
     }
 
     private MockProducer<String, byte[]> producer() {

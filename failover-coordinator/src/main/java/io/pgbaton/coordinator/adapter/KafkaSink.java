@@ -1,12 +1,18 @@
 package io.pgbaton.coordinator.adapter;
 
 import io.pgbaton.connect.bus.EventPublisher;
+import io.pgbaton.connect.bus.Topics;
 import io.pgbaton.coordinator.recovery.EventSink;
 import io.pgbaton.events.Event;
+import io.pgbaton.events.Topic;
 import io.pgbaton.operations.alerts.TellingPace;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Gives a decider's events to Kafka, and knows whether Kafka is gone. It asks by itself, since a
@@ -18,10 +24,10 @@ public final class KafkaSink implements EventSink, AutoCloseable {
 
     private final EventPublisher publisher;
     private final BooleanSupplier wanted;
-    private final BooleanSupplier answers;
+    private final Supplier<Topics.State> topics;
     private final Thread thread;
     private boolean expected;
-    private volatile boolean away;
+    private volatile Optional<String> trouble = Optional.empty();
 
     /**
      * Begins to ask.
@@ -29,17 +35,18 @@ public final class KafkaSink implements EventSink, AutoCloseable {
      * @param named whether the settings say where Kafka is; if not, it is missed only once it was
      *     there
      * @param wanted whether anybody has to know
-     * @param answers asks Kafka; may take some seconds
+     * @param topics checks the topics, and creates or configures them if need be; may take some
+     *     seconds
      */
     public KafkaSink(
             EventPublisher publisher,
             boolean named,
             BooleanSupplier wanted,
-            BooleanSupplier answers) {
+            Supplier<Topics.State> topics) {
         this.publisher = publisher;
         this.expected = named;
         this.wanted = wanted;
-        this.answers = answers;
+        this.topics = topics;
         this.thread = Thread.ofVirtual().name("kafka-watch").start(this::run);
     }
 
@@ -53,9 +60,30 @@ public final class KafkaSink implements EventSink, AutoCloseable {
     }
 
     private void look() {
-        boolean there = answers.getAsBoolean();
-        expected |= there;
-        away = expected && !there;
+        Topics.State state = topics.get();
+        expected |= state instanceof Topics.State.Checked;
+        trouble = expected ? troubleOf(state) : Optional.empty();
+    }
+
+    /** A client's own error may quote its login settings, so it goes to the log only. */
+    static Optional<String> troubleOf(Topics.State state) {
+        return switch (state) {
+            case Topics.State.Unreachable _ ->
+                    Optional.of(
+                            "Kafka does not answer or refuses the login, so no events are delivered; failovers and alerts go on. Start it, or check the coordinators' log and kafka.* settings");
+            case Topics.State.Checked(Map<Topic, String> refused) when refused.isEmpty() ->
+                    Optional.empty();
+            case Topics.State.Checked(Map<Topic, String> refused) ->
+                    Optional.of(
+                            "Kafka refuses these topics, so their events are not delivered: %s. Create them, or grant the ACLs of docs/kafka.md"
+                                    .formatted(listed(refused)));
+        };
+    }
+
+    private static String listed(Map<Topic, String> refused) {
+        return refused.entrySet().stream()
+                .map(topic -> "%s (%s)".formatted(topic.getKey().kafkaName(), topic.getValue()))
+                .collect(Collectors.joining(", "));
     }
 
     @Override
@@ -64,8 +92,8 @@ public final class KafkaSink implements EventSink, AutoCloseable {
     }
 
     @Override
-    public boolean isAway() {
-        return away;
+    public Optional<String> trouble() {
+        return trouble;
     }
 
     @Override

@@ -198,7 +198,7 @@ final class PartsWatch {
                 learners,
                 registered.poolsUnled(),
                 registered.untold(),
-                decider.events().isAway(),
+                decider.events().trouble().orElse(null),
                 down,
                 shut,
                 paused);

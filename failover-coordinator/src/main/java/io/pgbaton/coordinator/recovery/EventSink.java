@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.recovery;
 
 import io.pgbaton.events.Event;
+import java.util.Optional;
 
 /** Takes the events that a decider publishes; never blocks, never fails. */
 @FunctionalInterface
@@ -13,8 +14,8 @@ public interface EventSink {
      */
     default void clearAlert(String subject, String alert) {}
 
-    /** Whether nobody can be given events now, although somebody should. */
-    default boolean isAway() {
-        return false;
+    /** Why events do not reach Kafka although they should, and what to do; empty if they do. */
+    default Optional<String> trouble() {
+        return Optional.empty();
     }
 }

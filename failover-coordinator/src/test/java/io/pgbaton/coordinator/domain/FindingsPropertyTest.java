@@ -113,7 +113,7 @@ class FindingsPropertyTest {
                     missing.contains(Part.VOTE) ? Set.of("etcd3:2379") : Set.of(),
                     missing.contains(Part.CONFIGURATOR) ? Set.of("main") : Set.of(),
                     missing.contains(Part.GATEWAY),
-                    missing.contains(Part.EVENTS),
+                    missing.contains(Part.EVENTS) ? "Kafka does not answer; start it" : null,
                     missing.contains(Part.POOL)
                             ? Map.of("main", "does not answer: refused")
                             : Map.of(),

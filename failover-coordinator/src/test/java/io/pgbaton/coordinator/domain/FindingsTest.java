@@ -147,7 +147,7 @@ class FindingsTest {
                         Set.of(),
                         Set.of(),
                         false,
-                        false,
+                        null,
                         Map.of(),
                         Map.of(),
                         Map.of());

@@ -108,12 +108,8 @@ public final class Findings {
                             cluster,
                             "no gateway runs, so the receivers are told of no alert; start one"));
         }
-        if (parts.kafkaAway()) {
-            found.add(
-                    Finding.warning(
-                            Kind.KAFKA_AWAY,
-                            cluster,
-                            "Kafka does not answer, so whoever follows events hears nothing; failovers and alerts go on. Start it, or see kafka.bootstrap.servers of the coordinators"));
+        if (parts.kafkaTrouble() != null) {
+            found.add(Finding.warning(Kind.KAFKA_AWAY, cluster, parts.kafkaTrouble()));
         }
         if (parts.coordinators() == 1) {
             found.add(

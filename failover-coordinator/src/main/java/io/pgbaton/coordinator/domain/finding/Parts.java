@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which parts of pgbaton itself are there.
@@ -17,7 +18,7 @@ import java.util.Set;
  * @param storeLearners those that have no vote
  * @param poolsUnled those that no running pool-configurator leads, although one did once
  * @param untold whether receivers of alerts are declared, and no gateway runs that tells them
- * @param kafkaAway whether Kafka takes no events, although it should
+ * @param kafkaTrouble why events do not reach Kafka although they should; null if they do
  * @param poolsDown name to the reason why no vantage gets an answer from that pool
  * @param poolsShut name to how those fare who want a new connection through that pool
  * @param poolsPaused name to the databases whose clients that pool holds back
@@ -31,7 +32,7 @@ public record Parts(
         Set<String> storeLearners,
         Set<String> poolsUnled,
         boolean untold,
-        boolean kafkaAway,
+        @Nullable String kafkaTrouble,
         Map<String, String> poolsDown,
         Map<String, PoolObserved.Logins> poolsShut,
         Map<String, List<String>> poolsPaused) {
@@ -39,6 +40,6 @@ public record Parts(
     /** Where nobody could say. */
     public static final Parts UNKNOWN =
             new Parts(
-                    Map.of(), 0, 0, List.of(), Set.of(), Set.of(), Set.of(), false, false, Map.of(),
+                    Map.of(), 0, 0, List.of(), Set.of(), Set.of(), Set.of(), false, null, Map.of(),
                     Map.of(), Map.of());
 }
