@@ -27,13 +27,13 @@ public record ServerAddress(
             Pattern.compile(
                     "((?<scheme>[A-Za-z][A-Za-z0-9+.-]*)://)?"
                             + "((?<login>[^@/?#]*)@)?"
-                            + "(\\[(?<inner>[^]]+)]|(?<bare>[0-9A-Fa-f.]*(:[0-9A-Fa-f.]*){2,})"
+                            + "(\\[(?<inner>[^]]+)]|(?<bare>[0-9A-Fa-f.]*(:[0-9A-Fa-f.]*){2,9})"
                             + "|(?<name>[^:/?#@\\[\\]]+))"
                             + "(:(?<port>[0-9]{1,5}))?"
                             + "(?<rest>[/?#].*)?");
 
     private static final Pattern NAME =
-            Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]*(\\.[A-Za-z0-9_][A-Za-z0-9_-]*)*");
+            Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]*(\\.[A-Za-z0-9_][A-Za-z0-9_-]*){0,126}");
     private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
     private static final int GREATEST_PORT = 65_535;
 

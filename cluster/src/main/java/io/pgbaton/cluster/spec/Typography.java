@@ -8,8 +8,10 @@ import java.util.regex.Pattern;
  */
 final class Typography {
 
-    private static final Pattern BLANK =
-            Pattern.compile("(?U)[\\p{Zs}&&[^ ]]|\\t(?<=\\S[^\\n]{0,199}\\t)");
+    private static final Pattern BLANK = Pattern.compile("(?U)[\\p{Zs}&&[^ ]]");
+
+    /** A tab after the indentation. One in the indentation has no certain width, and stays. */
+    private static final Pattern TAB = Pattern.compile("(?m)(^[ \\t]++)|\\t");
 
     /** Zero-width and soft: nobody sees them. */
     private static final Pattern UNSEEN = Pattern.compile("[\\p{Cf}]");
@@ -43,7 +45,8 @@ final class Typography {
         String spaced =
                 BLANK.matcher(UNSEEN.matcher(FENCE.matcher(yaml).replaceAll("")).replaceAll(""))
                         .replaceAll(" ");
-        String quoted = QUOTED.matcher(spaced).replaceAll("\"$1\"");
+        String untabbed = TAB.matcher(spaced).replaceAll(tab -> tab.group(1) == null ? " " : "$1");
+        String quoted = QUOTED.matcher(untabbed).replaceAll("\"$1\"");
         return DASH.matcher(SIX.matcher(quoted).replaceAll("$1\"$2\"")).replaceAll("$1-");
     }
 }

@@ -11,6 +11,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServerAddressTest {
 
     @ParameterizedTest
+    @ValueSource(strings = {":", "a."})
+    void shouldRefuseThousandsOfPartsWithoutOverflowingTheStack(String part) {
+        assertThatThrownBy(() -> ServerAddress.parse(part.repeat(20_000) + "a"))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "pg_1:5432,                          '',       pg_1,             5432, ''",
         "http://shop_etcd_1:2379/,           http,     shop_etcd_1,      2379, /",
