@@ -128,9 +128,9 @@ class PatroniIT {
         // Then
         assertThat(asked.said())
                 .containsPattern(
-                        "^If pg\\d died now, pg\\d could take over. Patroni would do that by itself in some 20 s, .* outlives that host. No confirmed commit would be lost\\.")
+                        "^If pg\\d died now, pg\\d could take over. Patroni would promote a standby automatically after about 20 s, .* survives the failure. No confirmed commit would be lost\\.")
                 .contains("Patroni promotes synchronous standbys only");
-        assertThat(unasked.said()).contains("whether it would do that by itself is unknown");
+        assertThat(unasked.said()).contains("would fail over automatically is unknown");
     }
 
     @Test
