@@ -3,7 +3,6 @@ package io.pgbaton.connect.postgres;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.spec.Encryption;
-import io.pgbaton.cluster.tls.CertificateNames;
 import io.pgbaton.cluster.tls.RevocationLists;
 import io.pgbaton.cluster.tls.TlsFiles;
 import io.pgbaton.connect.node.ClientOptions;

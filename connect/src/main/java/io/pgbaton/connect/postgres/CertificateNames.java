@@ -1,4 +1,4 @@
-package io.pgbaton.cluster.tls;
+package io.pgbaton.connect.postgres;
 
 import io.pgbaton.cluster.access.ServerAddress;
 import java.net.InetAddress;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * "Client Verification of Server Certificates"). Unlike Java's rules for HTTPS, these accept an IP
  * address in the common name, and host names with an underscore.
  */
-public final class CertificateNames {
+final class CertificateNames {
 
     /** Types of subject alternative names (RFC 5280). */
     private static final int DNS_NAME = 2;
@@ -30,7 +30,7 @@ public final class CertificateNames {
     /**
      * @throws CertificateException if the certificate is not for this host
      */
-    public static void check(X509Certificate certificate, String host) throws CertificateException {
+    static void check(X509Certificate certificate, String host) throws CertificateException {
         boolean numeric = ServerAddress.literal(host);
         List<String> names = alternatives(certificate, DNS_NAME);
         List<String> addresses = alternatives(certificate, IP_ADDRESS);
