@@ -32,7 +32,7 @@ public final class PatroniFitness {
                             others.isEmpty()
                                     ? "no other member runs, so nobody would replace %s: start Patroni on another one"
                                             .formatted(primary)
-                                    : "no other member may be promoted, so none would replace %s: remove %s, and run patronictl reload %s"
+                                    : "no other member may lead, so none would replace %s: remove %s, and run patronictl reload %s"
                                             .formatted(
                                                     primary,
                                                     others.stream()
