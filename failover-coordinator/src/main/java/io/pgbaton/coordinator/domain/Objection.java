@@ -10,7 +10,7 @@ enum Objection {
     NO_MEMBER("is no member that runs"),
     PRIMARY("is the primary"),
     NOT_PROMOTABLE("has promotable: false"),
-    NO_FAILOVER("has the tag nofailover"),
+    NO_FAILOVER("has the tag nofailover or a failover_priority of 0"),
     ABROAD("is in region %s, not in %s, which failover.region: same asks for"),
     NO_VOTER("is no voter"),
     NOT_SYNCHRONOUS("is no synchronous standby"),

@@ -237,7 +237,7 @@ class CheckIT {
     void shouldSayInOneLineWhyItCannotLook() throws IOException {
         try (Strangers servers = Strangers.of(17)) {
             // Given
-            Stranger db1 = servers.primary();
+            Stranger db1 = servers.primary("full_page_writes = off", "wal_log_hints = on");
             Path passFile =
                     Files.writeString(
                             db1.file("pgpass"),
@@ -259,6 +259,9 @@ class CheckIT {
             assertThat(without.err()).hasLineCount(1).contains("requires a password", "PGPASSWORD");
             assertThat(alone.said())
                     .startsWith("If 10.77.0.1 died now, no known standby could take over");
+            assertThat(alone.said())
+                    .contains("alter system set full_page_writes = 'on'")
+                    .doesNotContain("data checksums");
             assertThat(List.of(unprivileged, wrong, without, alone))
                     .allMatch(checked -> checked.status() == 1);
         }

@@ -70,7 +70,7 @@ public final class FitnessReader {
             union all
             select 'everybody' from pg_settings where name = 'synchronous_commit'
                and reset_val in ('off', 'local')
-              and source not in ('user', 'database', 'database user')\
+              and source not in ('user', 'database', 'database user', 'client')\
             """;
 
     /** Who may log in how often, until when; and the database that all of them use. */

@@ -85,7 +85,8 @@ public record Readiness(List<Defect> defects, SortedMap<String, String> unknown)
                                     node.name(),
                                     "recovery_min_apply_delay is %s, and a failover waits for its replay: %s"
                                             .formatted(
-                                                    Quantity.text(delay), keeper.neverPromote())));
+                                                    Quantity.text(delay),
+                                                    delayRemedy(keeper, spec, nodes))));
                 }
             }
             if (keeper == Keeper.PGBATON) {
@@ -229,10 +230,39 @@ public record Readiness(List<Defect> defects, SortedMap<String, String> unknown)
         return found;
     }
 
+    /** Excluding the last promotable standby would make a failover impossible. */
+    private static String delayRemedy(
+            Keeper keeper, ClusterSpec spec, Map<String, NodeFitness> nodes) {
+        boolean another =
+                spec.nodes().stream()
+                        .filter(ClusterSpec.Node::promotable)
+                        .map(node -> nodes.get(node.name()))
+                        .anyMatch(
+                                other ->
+                                        other != null
+                                                && other.inRecovery()
+                                                && other.settings()
+                                                        .time("recovery_min_apply_delay")
+                                                        .isZero());
+        return another
+                ? keeper.neverPromote()
+                : "remove the delay, or add a promotable standby without one";
+    }
+
     private static List<Defect> toMend(
             Keeper keeper, ClusterSpec spec, String node, NodeFitness fitness) {
         List<Defect> found = new ArrayList<>();
-        if (!fitness.rewindable()) {
+        ServerSettings settings = fitness.settings();
+        if (!fitness.rewindable() && settings.isOffNow("full_page_writes")) {
+            found.add(
+                    Defect.weak(
+                            node,
+                            "full_page_writes is off: pg_rewind cannot be used, so an old primary has to be re-cloned; "
+                                    + keeper.load("full_page_writes", "on")));
+        }
+        if (!fitness.rewindable()
+                && settings.isOffNow("wal_log_hints")
+                && settings.isOffNow("data_checksums")) {
             found.add(
                     Defect.weak(
                             node,

@@ -56,6 +56,9 @@ public record ServerSettings(
                                     "recovery_target_timeline",
                                     "hot_standby",
                                     "wal_level",
+                                    "full_page_writes",
+                                    "wal_log_hints",
+                                    "data_checksums",
                                     "max_replication_slots",
                                     "max_wal_size",
                                     "wal_keep_size",
@@ -118,6 +121,11 @@ public record ServerSettings(
                 || next.equals("of")
                 || next.equals("off")
                 || !next.isEmpty() && ("false".startsWith(next) || "no".startsWith(next));
+    }
+
+    /** Whether the current value of a Boolean setting is off. */
+    boolean isOffNow(String name) {
+        return get(name).now().equals("off");
     }
 
     /** In force, of one in milliseconds. */

@@ -51,6 +51,16 @@ class RemediesTest {
     }
 
     @Test
+    void shouldNotAdviseToExcludeTheOnlyStandby() {
+        // Given
+        Scene scene = new Scene(2).patroni("{}", "replica");
+        scene.db(2).fit.set("recovery_min_apply_delay", "3600000");
+
+        // Then
+        assertThat(findings(scene)).contains("remove the delay").doesNotContain("nofailover");
+    }
+
+    @Test
     void shouldNameWhatSlotSynchronizationLacks() {
         // Given
         Scene scene = new Scene(2);
