@@ -24,7 +24,7 @@ final class AutoConf {
     private static final Pattern LINE =
             Pattern.compile(
                     "\\s*([A-Za-z_][A-Za-z0-9_.$]*)\\s*=?\\s*"
-                            + "(?:'((?:[^'\\\\]|''|\\\\.)*)'|([-+A-Za-z0-9._:/]+)).*");
+                            + "(?:'((?:[^'\\\\]|''|\\\\.)*+)'|([-+A-Za-z0-9._:/]+)).*");
 
     private static final Set<String> MANAGED =
             Set.of(

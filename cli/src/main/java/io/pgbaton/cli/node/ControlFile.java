@@ -51,6 +51,7 @@ record ControlFile(String system, String state, Map<String, Integer> limits, int
      */
     List<DataDirectory.Setting> raisedFor(ControlFile source) {
         return source.limits().entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
                 .filter(limit -> limits.getOrDefault(limit.getKey(), 0) < limit.getValue())
                 .map(
                         limit ->

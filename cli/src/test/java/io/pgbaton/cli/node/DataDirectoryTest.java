@@ -314,6 +314,16 @@ class DataDirectoryTest {
         assertThat(AutoConf.parse(conf.text()).text()).isEqualTo(conf.text());
     }
 
+    @Test
+    void shouldReadALongSetting() {
+        // Given
+        String value = "a,".repeat(20_000);
+
+        // Then
+        assertThat(AutoConf.parse("search_path = '" + value + "'").get("search_path"))
+                .isEqualTo(value);
+    }
+
     private AutoConf autoConf() throws IOException {
         return AutoConf.parse(Files.readString(data.resolve("postgresql.auto.conf")));
     }
