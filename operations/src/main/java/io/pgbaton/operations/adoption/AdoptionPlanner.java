@@ -2,6 +2,7 @@ package io.pgbaton.operations.adoption;
 
 import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -16,8 +17,8 @@ import java.util.TreeSet;
 
 /**
  * Decides whether a cluster can be taken over (docs/failover.md, "Adoption"): exactly one node
- * takes writes, all others stream from it, one system identifier, PostgreSQL 17 or later, grants in
- * place, no promise to a later epoch. Anything else is refused with its reasons. Pure.
+ * takes writes, all others stream from it, one system identifier, PostgreSQL 17.5 or later, grants
+ * in place, no promise to a later epoch. Anything else is refused with its reasons. Pure.
  */
 public final class AdoptionPlanner {
 
@@ -37,7 +38,22 @@ public final class AdoptionPlanner {
         SortedMap<String, String> against = new TreeMap<>(unreachable);
         facts.values()
                 .forEach(f -> ofAnotherLife(spec, f).ifPresent(o -> against.put(f.node(), o)));
+        // A cluster with a promise was adopted before. Refusing it would leave it without failover.
+        if (facts.values().stream().allMatch(f -> f.promised().equals(Promise.NONE))) {
+            facts.values()
+                    .forEach(
+                            f ->
+                                    unsafeRelease(spec, f)
+                                            .ifPresent(o -> against.putIfAbsent(f.node(), o)));
+        }
         return plan(spec, facts, against, Epoch.FIRST);
+    }
+
+    /** A release that breaks I6 matters only on a node that is, or can become, the primary. */
+    private static Optional<String> unsafeRelease(ClusterSpec spec, NodeFacts f) {
+        return f.inRecovery() && !spec.nodeOrThrow(f.node()).promotable()
+                ? Optional.empty()
+                : new ServerVersion(f.serverVersion()).synchronousCommitDefect();
     }
 
     /** What a node has promised that speaks against a first epoch. */
@@ -118,7 +134,9 @@ public final class AdoptionPlanner {
 
     private static Optional<String> objection(NodeFacts f) {
         if (f.serverVersion() < OLDEST_VERSION) {
-            return Optional.of("runs version " + f.serverVersion() + "; 17 or later is needed");
+            return Optional.of(
+                    "runs PostgreSQL %s; 17.5 or later is needed"
+                            .formatted(new ServerVersion(f.serverVersion())));
         }
         if (!f.schemaReady()) {
             return Optional.of("schema pgbaton is missing; run the grants (docs/privileges.md)");

@@ -101,7 +101,7 @@ class AdoptionPlannerTest {
     @Test
     void shouldTakeTheOldestServerThatWillDo() {
         // Given
-        survey.change("pg2", f -> f.version(170000));
+        survey.change("pg2", f -> f.version(170005));
 
         // When
         AdoptionPlan plan = survey.plan(1);

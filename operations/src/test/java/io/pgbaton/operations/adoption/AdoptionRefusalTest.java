@@ -166,13 +166,13 @@ class AdoptionRefusalTest {
     @ValueSource(strings = {"pg1", "pg3"})
     void shouldRefuseAnOlderServer(String node) {
         // Given
-        survey.change(node, f -> f.version(169999));
+        survey.change(node, f -> f.version(160014));
 
         // When
         AdoptionPlan plan = survey.plan(1);
 
         // Then
-        assertRefused(plan, node, "runs version 169999; 17 or later is needed");
+        assertRefused(plan, node, "runs PostgreSQL 16.14; 17.5 or later is needed");
     }
 
     @Test

@@ -1,0 +1,47 @@
+package io.pgbaton.operations.adoption;
+
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A PostgreSQL release.
+ *
+ * @param number as {@code server_version_num} has it
+ */
+public record ServerVersion(int number) {
+
+    /**
+     * By major version, the minor release of May 2025. Before it, a server that has just started
+     * ignores {@code synchronous_standby_names} until its checkpointer has run.
+     */
+    private static final Map<Integer, Integer> SYNCHRONOUS_COMMIT_FIXED =
+            Map.of(14, 18, 15, 13, 16, 9, 17, 5);
+
+    private static final int MAJOR = 10_000;
+
+    /**
+     * The release to update to, if this one can acknowledge a commit without a synchronous standby
+     * just after it starts.
+     */
+    public Optional<ServerVersion> synchronousCommitFix() {
+        int major = number / MAJOR;
+        int fixed = SYNCHRONOUS_COMMIT_FIXED.getOrDefault(major, 0);
+        return number % MAJOR < fixed
+                ? Optional.of(new ServerVersion(major * MAJOR + fixed))
+                : Optional.empty();
+    }
+
+    /** That defect and its remedy, as a clause about a node; empty if this release has the fix. */
+    public Optional<String> synchronousCommitDefect() {
+        return synchronousCommitFix()
+                .map(
+                        fix ->
+                                "runs PostgreSQL %s, which just after a start can acknowledge commits that no standby has, so a failover can lose them: update it to %s or later"
+                                        .formatted(this, fix));
+    }
+
+    @Override
+    public String toString() {
+        return number / MAJOR + "." + number % MAJOR;
+    }
+}
