@@ -106,7 +106,9 @@ final class OtherSideWatch {
             over();
             return order.left(
                     order.publisher()
-                            + " has no more what the other side would have to read next (max_slot_wal_keep_size)");
+                            + " has no more what the other side would have to read next ("
+                            + slots.lossCause()
+                            + ")");
         }
         String trouble = trouble(order, slots);
         if (trouble.isEmpty()) {

@@ -9,9 +9,11 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
+import io.pgbaton.connect.node.SlotInvalidation;
 import io.pgbaton.connect.node.Sql;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,18 +29,19 @@ public record SideSlots(List<Slot> slots, String held) {
      * One of them.
      *
      * @param behind how many bytes of the log are not confirmed
-     * @param lost whether some of what is to be read next is gone
+     * @param lost why the slot was invalidated; null: it is valid
      * @param read whether somebody reads there now
      * @param confirmed up to where
      */
-    record Slot(String database, long behind, boolean lost, boolean read, Lsn confirmed) {}
+    record Slot(String database, long behind, @Nullable String lost, boolean read, Lsn confirmed) {}
 
     private static final String QUERY =
             """
             select database, pg_wal_lsn_diff(pg_current_wal_lsn(), confirmed_flush_lsn)::bigint as behind,
                    pg_size_pretty(max(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) over ()) as held,
-                   coalesce(wal_status = 'lost', false) as lost, active, confirmed_flush_lsn as confirmed
-              from pg_replication_slots where slot_name ~ %s and confirmed_flush_lsn is not null
+                   coalesce(wal_status = 'lost', false) as lost, active, confirmed_flush_lsn as confirmed,
+                   %s as invalidation
+              from pg_replication_slots s where slot_name ~ %s and confirmed_flush_lsn is not null
              order by database""";
 
     /** An earlier release's functions do not. */
@@ -62,7 +65,8 @@ public record SideSlots(List<Slot> slots, String held) {
             NodeDialer dialer, ClusterSpec serving, MajorUpgrade order, Duration timeout)
             throws NodeException {
         String name = order.moved() ? SideDatabases.BACK : SideDatabases.FORTH;
-        String query = QUERY.formatted(Sql.literal("^" + name + "_[0-9]+$"));
+        String query =
+                QUERY.formatted(SlotInvalidation.REASON, Sql.literal("^" + name + "_[0-9]+$"));
         Rows rows =
                 ask(dialer, serving, order.publisher(), ControlSession.DATABASE, query, timeout);
         return new SideSlots(
@@ -74,7 +78,9 @@ public record SideSlots(List<Slot> slots, String held) {
         return new Slot(
                 String.valueOf(rows.get(row, "database")),
                 Long.parseLong(String.valueOf(rows.get(row, "behind"))),
-                "t".equals(rows.get(row, "lost")),
+                "t".equals(rows.get(row, "lost"))
+                        ? SlotInvalidation.cause(rows.get(row, "invalidation"))
+                        : null,
                 "t".equals(rows.get(row, "active")),
                 Lsn.parse(String.valueOf(rows.get(row, "confirmed"))));
     }
@@ -100,7 +106,16 @@ public record SideSlots(List<Slot> slots, String held) {
 
     /** Whether some of what is to be read next is gone. */
     public boolean lost() {
-        return slots.stream().anyMatch(Slot::lost);
+        return slots.stream().anyMatch(slot -> slot.lost() != null);
+    }
+
+    /** Why the other side cannot go on reading: what invalidated a slot, or that none is left. */
+    public String lossCause() {
+        return slots.stream()
+                .map(Slot::lost)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse("its replication slots were dropped");
     }
 
     /** Another text once more of the log is confirmed. */
