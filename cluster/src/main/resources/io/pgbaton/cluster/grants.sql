@@ -47,6 +47,10 @@ grant pg_read_all_settings, pg_read_all_stats, pg_signal_backend, pg_use_reserve
 grant execute on function pg_hba_file_rules() to ${control};
 grant select on pg_hba_file_rules to ${control};
 
+-- To compare each standby's pg_ident.conf with the primary's.
+grant execute on function pg_ident_file_mappings() to ${control};
+grant select on pg_ident_file_mappings to ${control};
+
 -- How much WAL a node keeps, before its disk is full.
 grant execute on function pg_ls_waldir() to ${control};
 
@@ -80,6 +84,55 @@ create or replace function pgbaton.terminate_clients() returns bigint
   $$;
 revoke all on function pgbaton.terminate_clients() from public;
 grant execute on function pgbaton.terminate_clients() to ${control};
+
+-- The replication role's password file and certificates exist only on the database hosts, so only a server can
+-- test them. It does that with the contrib module dblink. Without dblink these logins are reported as untested.
+do $$
+begin
+  if exists (select from pg_available_extensions where name = 'dblink' and installed_version is null) then
+    create schema if not exists pgbaton_dblink;
+    create extension dblink schema pgbaton_dblink;
+  end if;
+end $$;
+
+-- Logs in at another node as a replication role, and disconnects. Returns libpq's error, or null on success.
+-- No statement is sent. The connection string cannot choose another role: libpq uses the last value of a
+-- keyword, and an unfinished one at its end consumes only connect_timeout.
+create or replace function pgbaton.test_replication_login(role_name name, conninfo text) returns text
+  language plpgsql security definer set search_path = pg_catalog, pg_temp
+  as $$
+  declare
+    dblink regnamespace := (select extnamespace from pg_extension where extname = 'dblink');
+    failure text;
+  begin
+    if dblink is null then
+      raise 'the contrib extension dblink is not installed in database postgres';
+    end if;
+    if not exists (select from pg_roles where rolname = role_name and rolname !~ '[\s''\\]'
+                      and (oid = to_regrole('${replication}') or rolreplication and not rolsuper)) then
+      raise '% is not a replication role', role_name;
+    end if;
+    execute format('select %s.dblink_connect($1, $2)', dblink)
+      using 'pgbaton'::text, format('application_name=pgbaton-look %s connect_timeout=2 user=%s', conninfo, role_name);
+    execute format('select %s.dblink_disconnect($1)', dblink) using 'pgbaton'::text;
+    return null;
+  exception when sqlclient_unable_to_establish_sqlconnection then
+    get stacked diagnostics failure = pg_exception_detail;
+    return failure;
+  end $$;
+revoke all on function pgbaton.test_replication_login(name, text) from public;
+grant execute on function pgbaton.test_replication_login(name, text) to ${control};
+
+-- The file names in the server's library directories, to find an extension's library that a standby lacks.
+create or replace function pgbaton.library_files() returns setof text
+  language sql security definer set search_path = pg_catalog, pg_temp
+  as $$
+    select pg_ls_dir(replace(directory, '$libdir', setting), true, false)
+      from pg_config, unnest(string_to_array('$libdir:' || current_setting('dynamic_library_path'), ':')) directory
+     where name = 'PKGLIBDIR' and directory <> ''
+  $$;
+revoke all on function pgbaton.library_files() from public;
+grant execute on function pgbaton.library_files() to ${control};
 
 -- The monitor reads, and changes nothing but its heartbeat.
 grant usage on schema pgbaton to ${monitor};

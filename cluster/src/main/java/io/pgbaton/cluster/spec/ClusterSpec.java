@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param backup null: pgbaton takes no backups of it
  * @param reads whom the door for reads leads to
  * @param sites null: there is one; else {@code nodes} and {@code pools} are those of the site here
+ * @param allowedDifferences names of intended differences between the primary and its standbys,
+ *     which are not reported
  */
 public record ClusterSpec(
         String name,
@@ -35,7 +37,8 @@ public record ClusterSpec(
         @Nullable Patroni patroni,
         @Nullable Backup backup,
         Reads reads,
-        @Nullable Sites sites) {
+        @Nullable Sites sites,
+        List<String> allowedDifferences) {
 
     /** Over plain streaming replication, without backups. */
     public ClusterSpec(
@@ -63,7 +66,8 @@ public record ClusterSpec(
                 null,
                 null,
                 Reads.DEFAULT,
-                null);
+                null,
+                List.of());
     }
 
     /** Who promotes. */
@@ -357,7 +361,8 @@ public record ClusterSpec(
                 patroni,
                 backup,
                 reads,
-                both);
+                both,
+                allowedDifferences);
     }
 
     /** The nodes of the other site: they never vote here, and nothing waits for them. */

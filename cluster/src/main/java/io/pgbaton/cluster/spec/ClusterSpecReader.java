@@ -4,6 +4,7 @@ import java.io.StringReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -19,6 +20,11 @@ public final class ClusterSpecReader {
 
     /** In characters; etcd takes values of 1.5 MB at most, less what stands around them. */
     static final int LONGEST = 500_000;
+
+    private static final ScalarReader<String> DIFFERENCE =
+            ScalarReader.text(
+                    Pattern.compile("[\\w.$]+([:@]\\P{Cntrl}+)?"),
+                    "the name that the not-ready alert gives, such as timezone, slot:cdc or archive_mode@pg3");
 
     private final Problems problems;
 
@@ -129,7 +135,8 @@ public final class ClusterSpecReader {
                         null,
                         BackupReader.read(section, name),
                         Reads.read(section),
-                        null);
+                        null,
+                        allowedDifferences(section));
         section.end();
         return sites.seenFromHere(spec);
     }
@@ -177,6 +184,12 @@ public final class ClusterSpecReader {
                                 ScalarReader.oneOf(ClusterSpec.Reclone.class, Map.of())));
         section.end();
         return rejoin;
+    }
+
+    static List<String> allowedDifferences(Section spec) {
+        return spec.list("allowedDifferences", DIFFERENCE).stream()
+                .map(Section.Item::value)
+                .toList();
     }
 
     static ScalarReader<String> constant(String expected) {

@@ -21,7 +21,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 public final class FirstReleaseFormat {
 
     /** Sections of {@code spec} that came later. */
-    private static final Set<String> LATER = Set.of("backup", "reads");
+    private static final Set<String> LATER = Set.of("backup", "reads", "allowedDifferences");
 
     private FirstReleaseFormat() {}
 

@@ -88,7 +88,8 @@ final class PatroniReader {
                         patroni,
                         null,
                         Reads.read(spec),
-                        null);
+                        null,
+                        ClusterSpecReader.allowedDifferences(spec));
         spec.end();
         return read;
     }

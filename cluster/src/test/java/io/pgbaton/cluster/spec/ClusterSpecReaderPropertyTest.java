@@ -119,7 +119,10 @@ class ClusterSpecReaderPropertyTest {
                 null,
                 random.nextBoolean() ? null : backup(random, name),
                 new Reads(millis(random, 1000, 86_400_000), pick(random, Reads.WhenNone.values())),
-                null);
+                null,
+                random.nextBoolean()
+                        ? List.of()
+                        : List.of("TimeZone", "slot:cdc", "pg_hba.conf:app@pg1"));
     }
 
     private static Backup backup(Random random, String cluster) {

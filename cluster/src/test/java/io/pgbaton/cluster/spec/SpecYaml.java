@@ -93,6 +93,7 @@ final class SpecYaml {
         yaml.append(
                 "  reads: { maxLag: %s, whenNone: %s }\n"
                         .formatted(Quantity.text(reads.maxLag()), lower(reads.whenNone())));
+        yaml.append("  allowedDifferences: ").append(spec.allowedDifferences()).append('\n');
         return yaml.toString();
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +104,9 @@ public final class Grants {
 
     /** All that the roles of this cluster must have. */
     public static List<Grant> of(ClusterSpec.Credentials credentials) {
-        return all(credentials).stream().filter(grant -> !isFurther(grant)).toList();
+        return all(credentials).stream()
+                .filter(grant -> !isFurther(grant) && !isOptional(grant))
+                .toList();
     }
 
     /** What they should have as well: the first release's script did not give it. */
@@ -127,6 +130,12 @@ public final class Grants {
     private static boolean isFurther(Grant grant) {
         return grant.statement().contains("pg_hba_file_rules")
                 || grant.statement().contains("pg_ls_waldir");
+    }
+
+    /** Without these a check reports its subject as unknown, and nothing else changes. */
+    private static boolean isOptional(Grant grant) {
+        return Stream.of("pg_ident_file_mappings", "test_replication_login", "library_files")
+                .anyMatch(grant.statement()::contains);
     }
 
     private static List<Grant> all(ClusterSpec.Credentials credentials) {

@@ -5,9 +5,14 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Hosts;
 import io.pgbaton.cluster.spec.Patroni;
 import io.pgbaton.cluster.spec.Reads;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.operations.readiness.AllowedDifferences;
+import io.pgbaton.operations.readiness.DatabaseUsage;
 import io.pgbaton.operations.readiness.Keeper;
 import io.pgbaton.operations.readiness.NodeFitness;
+import io.pgbaton.operations.readiness.NodeProfile;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.StandbyComparison;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,20 +27,64 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Puts servers before the rules of {@link Readiness}, as if a cluster file had declared them. Pure.
- */
+/** Puts servers before the rules of {@link Readiness}, as if a cluster file had declared them. */
 final class ServerRules {
 
     private static final Path NOWHERE = Path.of("/");
 
     private final Lineup lineup;
     private final Lead lead;
+    private final Comparison comparison;
 
     /** The roles that standbys stream with. */
     private final SortedSet<String> roles = new TreeSet<>();
 
+    /**
+     * How standbys are compared with the primary.
+     *
+     * @param allowed the differences that the command line declares as intended
+     */
+    record Comparison(List<String> allowed, Function<Lineup, DatabaseUsage.Source> usage) {
+
+        /** Nothing is declared, and no database can be read. */
+        static final Comparison PLAIN =
+                new Comparison(
+                        List.of(),
+                        _ ->
+                                (_, _) -> {
+                                    throw new NodeException(
+                                            NodeException.Kind.NOT_DIALLED, null, "no connection");
+                                });
+
+        /** Reads the primary's databases with the check's own login, if a difference needs that. */
+        static Comparison of(Visits visits, List<String> allowed) {
+            return new Comparison(
+                    allowed,
+                    lineup ->
+                            (_, database) -> read(visits, lineup.primaries().getFirst(), database));
+        }
+
+        private static DatabaseUsage read(Visits visits, Server primary, String database)
+                throws NodeException {
+            Visits.Answer<DatabaseUsage> answer =
+                    visits.at(
+                            primary.sight().address(),
+                            database,
+                            session -> DatabaseUsage.read(session, Visits.PATIENCE));
+            DatabaseUsage usage = answer.value();
+            if (usage == null) {
+                throw Objects.requireNonNull(answer.failure());
+            }
+            return usage;
+        }
+    }
+
     ServerRules(Lineup lineup, Lead lead) {
+        this(lineup, lead, Comparison.PLAIN);
+    }
+
+    ServerRules(Lineup lineup, Lead lead, Comparison comparison) {
+        this.comparison = comparison;
         this.lineup = lineup;
         this.lead = lead;
         receivers().map(Sight.Receiver::user).forEach(roles::add);
@@ -71,7 +120,8 @@ final class ServerRules {
                 scope == null ? null : new Patroni(scope, "/service"),
                 null,
                 Reads.DEFAULT,
-                null);
+                null,
+                List.of());
     }
 
     private ClusterSpec.Node node(Server server) {
@@ -111,13 +161,19 @@ final class ServerRules {
                         "whether it would start again with its configuration files as they are now, which only a superuser sees");
             }
         }
+        Keeper keeper = lead.scope() == null ? Keeper.OTHERS : Keeper.PATRONI;
+        Map<String, NodeProfile> profiles = new TreeMap<>();
+        nodes.forEach((name, fitness) -> profiles.put(name, fitness.profile()));
         Readiness readiness =
-                Readiness.of(
-                        lead.scope() == null ? Keeper.OTHERS : Keeper.PATRONI,
-                        spec(),
-                        nodes,
-                        List.of(),
-                        now);
+                Readiness.of(keeper, spec(), nodes, List.of(), now)
+                        .and(
+                                new StandbyComparison(
+                                                keeper,
+                                                spec(),
+                                                AllowedDifferences.ofCheck(comparison.allowed()),
+                                                comparison.usage().apply(lineup))
+                                        .of(profiles));
+        readiness.unchecked().forEach(open -> notes.unknown(open.node(), open.text()));
         for (Server server : lineup.servers()) {
             String open = readiness.unknown().get(server.name());
             if (open != null && nodes.size() > 1) {

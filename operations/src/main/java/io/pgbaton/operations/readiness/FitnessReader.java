@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@link NodeFitness}; changes nothing, takes no lock. */
@@ -25,39 +24,9 @@ public final class FitnessReader {
     private static final String ABOUT =
             """
             select host(inet_server_addr()) as address,
-                   current_setting('ssl') = 'on' as ssl,
                    pg_is_in_recovery() as standby,
               current_setting('full_page_writes') = 'on' and 'on' in (current_setting('wal_log_hints'),
-                current_setting('data_checksums')) as rewindable,
-                   has_table_privilege('pg_hba_file_rules', 'select')
-                     and has_function_privilege('pg_hba_file_rules()', 'execute') as hba\
-            """;
-
-    /**
-     * A line with an error and a type, such as hostssl without TLS, fits nobody and harms nobody.
-     * Columns that came with version 16 are read by name.
-     *
-     * <p>For one role: as PostgreSQL goes by groups, also for superusers (hba.c, check_role), and
-     * by patterns.
-     */
-    private static final String HBA =
-            """
-            with recursive roles as (
-              select oid from pg_roles where rolname = %1$s
-              union select m.roleid from pg_auth_members m join roles on m.member = roles.oid
-            )
-            select type, array_to_string(database, E'\\n') as databases,
-                   (select string_agg(case left(who, 1)
-                             when '+' then case when substr(who, 2) in (
-                                select rolname from pg_roles where oid in (select oid from roles)) then %1$s end
-                             when '/' then case when %1$s ~ substr(who, 2) then %1$s end
-                             else who end, E'\\n')
-                      from unnest(user_name) who) as users,
-                   address, netmask, auth_method,
-                   coalesce(to_jsonb(r) ->> 'file_name', 'pg_hba.conf')
-                || ' line ' || line_number || ': ' || error as flaw
-              from pg_hba_file_rules r where error is null or type is null
-             order by (to_jsonb(r) ->> 'rule_number')::int, line_number\
+                current_setting('data_checksums')) as rewindable\
             """;
 
     private static final String WEAK =
@@ -112,23 +81,19 @@ public final class FitnessReader {
                 List.of(roles.control().user(), roles.monitor().user(), roles.replication().user());
         Login login = Login.look(roles.control(), ControlSession.DATABASE);
         try (Session session = dialer.connect(node.address(), login, patience)) {
+            new ProfileReader(patience).begin(session);
             NodeFitness.Logins logins =
                     new NodeFitness.Logins(
                             logins(session, names),
                             all(session.query(SUPERUSERS, patience), "pid"));
-            return read(
-                    session,
-                    roles.replication().user(),
-                    names,
-                    grants(session, roles, facts),
-                    logins);
+            return read(session, names, grants(session, roles, facts), logins);
         }
     }
 
     /**
      * Of any server from version 14 on, where pgbaton has no roles and needs no grants.
      *
-     * @param session of a role that may read all settings and statistics
+     * @param session in a transaction, of a role that may read all settings and statistics
      * @param replication the role that standbys stream with
      */
     public NodeFitness read(Session session, String replication) throws NodeException {
@@ -137,7 +102,6 @@ public final class FitnessReader {
                 logins(session, names).stream().filter(login -> login.role() != null).toList();
         return read(
                 session,
-                replication,
                 List.of("pg_monitor"),
                 new NodeFitness.Grants(true, List.of(), List.of()),
                 new NodeFitness.Logins(ofRole, List.of()));
@@ -148,21 +112,20 @@ public final class FitnessReader {
      */
     private NodeFitness read(
             Session session,
-            String replication,
             List<String> silent,
             NodeFitness.Grants grants,
             NodeFitness.Logins logins)
             throws NodeException {
         Rows about = session.query(ABOUT, patience);
         ServerSettings settings = new SettingsReader(patience).read(session);
-        HbaRules hba = null;
-        if (is(about, "hba")) {
-            Rows rules = session.query(HBA.formatted(Sql.literal(replication)), patience);
-            hba = new HbaRules(rules(rules), is(about, "ssl"));
-            settings = settings.with(all(rules, "flaw"));
+        NodeProfile profile = new ProfileReader(patience).read(session);
+        HbaRules hba = profile.authentication().hba();
+        if (hba != null) {
+            settings = settings.with(AuthenticationReader.flaws(session, patience));
         }
+        InetAddress source = source(about.get(0, "address"));
         return new NodeFitness(
-                source(about.get(0, "address")),
+                source,
                 is(about, "standby"),
                 grants,
                 is(about, "rewindable"),
@@ -174,7 +137,8 @@ public final class FitnessReader {
                 logins,
                 new KeptWalReader(patience).read(session),
                 new HeadroomReader(patience).read(session),
-                session.certifiedUntil());
+                session.certifiedUntil(),
+                profile.at(source));
     }
 
     private NodeFitness.Grants grants(
@@ -196,27 +160,6 @@ public final class FitnessReader {
         InetAddress address =
                 own == null ? InetAddress.getLoopbackAddress() : InetAddress.ofLiteral(own);
         return address.isLoopbackAddress() ? InetAddress.getLoopbackAddress() : address;
-    }
-
-    private static List<HbaRules.Rule> rules(Rows rows) {
-        List<HbaRules.Rule> rules = new ArrayList<>();
-        for (int row = 0; row < rows.size(); row++) {
-            if (rows.get(row, "flaw") == null) {
-                rules.add(
-                        new HbaRules.Rule(
-                                String.valueOf(rows.get(row, "type")),
-                                lines(rows.get(row, "databases")),
-                                lines(rows.get(row, "users")),
-                                rows.get(row, "address"),
-                                rows.get(row, "netmask"),
-                                String.valueOf(rows.get(row, "auth_method"))));
-            }
-        }
-        return rules;
-    }
-
-    private static Set<String> lines(@Nullable String text) {
-        return text == null ? Set.of() : Set.of(text.lines().distinct().toArray(String[]::new));
     }
 
     private List<NodeFitness.Login> logins(Session session, List<String> roles)

@@ -1,6 +1,7 @@
 package io.pgbaton.operations.readiness;
 
 import java.net.InetAddress;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -8,15 +9,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A server's {@code pg_hba.conf}, as {@code pg_hba_file_rules} shows it. Pure.
  *
- * @param rules in the file's order; of their users, groups and patterns are resolved
+ * @param rules in the file's order; groups and patterns are resolved to the names that they match
  * @param encrypts whether the server takes encrypted connections at all
  */
 public record HbaRules(List<Rule> rules, boolean encrypts) {
 
     /** What a rule matches everybody by. */
-    private static final String ALL = "all";
+    static final String ALL = "all";
 
-    private static final String REPLICATION = "replication";
+    /** In place of a database: a physical replication connection. */
+    static final String REPLICATION = "replication";
 
     public HbaRules {
         rules = List.copyOf(rules);
@@ -29,6 +31,8 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
      * @param address an address or a word; null for local connections
      * @param netmask null where the address is a word
      * @param method {@code reject} or how one logs in
+     * @param options the method's options, which may contain a password
+     * @param place its file and line number
      */
     public record Rule(
             String type,
@@ -36,42 +40,72 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
             Set<String> users,
             @Nullable String address,
             @Nullable String netmask,
-            String method) {
+            String method,
+            Set<String> options,
+            String place) {
 
         public Rule {
             databases = Set.copyOf(databases);
             users = Set.copyOf(users);
+            options = Set.copyOf(options);
+        }
+
+        boolean rejects() {
+            return method.equals("reject");
+        }
+
+        /** Whether both lines have the same effect, wherever they are in their files. */
+        boolean sameAs(Rule other) {
+            return equals(
+                    new Rule(
+                            other.type,
+                            other.databases,
+                            other.users,
+                            other.address,
+                            other.netmask,
+                            other.method,
+                            other.options,
+                            place));
         }
 
         private Match match(String database, String user, InetAddress from, boolean encrypted) {
-            return isOf(encrypted)
-                    ? both(database(database), both(user(user), from(from)))
+            return covers(encrypted ? Transport.TLS : Transport.PLAIN)
+                            && covers(user)
+                            && covers(database, user)
+                    ? from(from)
                     : Match.NO;
         }
 
-        /** The keyword for all databases does not stand for replication. */
-        private Match database(String name) {
-            if (databases.contains(name) || !name.equals(REPLICATION) && databases.contains(ALL)) {
-                return Match.YES;
-            }
-            boolean pattern = databases.stream().anyMatch(d -> d.startsWith("/"));
-            return pattern && !name.equals(REPLICATION) ? Match.MAYBE : Match.NO;
+        /** The keyword for all databases does not include replication connections. */
+        boolean covers(String database, String user) {
+            return databases.contains(database)
+                    || (!database.equals(REPLICATION)
+                            && (databases.contains(ALL)
+                                    || (database.equals(user) && isForOwnDatabase())));
         }
 
-        private boolean isOf(boolean encrypted) {
+        /** Of {@code samerole}, only the database with the role's own name is considered. */
+        boolean isForOwnDatabase() {
+            return databases.contains("sameuser") || databases.contains("samerole");
+        }
+
+        boolean covers(Transport transport) {
             return switch (type) {
-                case "host", "hostnogssenc" -> true;
-                case "hostssl" -> encrypted;
-                case "hostnossl" -> !encrypted;
+                case "local" -> transport == Transport.SOCKET;
+                case "host" -> transport != Transport.SOCKET;
+                case "hostssl" -> transport == Transport.TLS;
+                case "hostnossl" -> transport == Transport.PLAIN || transport == Transport.GSS;
+                case "hostgssenc" -> transport == Transport.GSS;
+                case "hostnogssenc" -> transport == Transport.PLAIN || transport == Transport.TLS;
                 default -> false;
             };
         }
 
-        private Match user(String name) {
-            return users.contains(ALL) || users.contains(name) ? Match.YES : Match.NO;
+        boolean covers(String user) {
+            return users.contains(ALL) || users.contains(user);
         }
 
-        private Match from(InetAddress from) {
+        Match from(InetAddress from) {
             if (address == null) {
                 return Match.NO;
             }
@@ -96,17 +130,19 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
         }
     }
 
-    private enum Match {
+    /** {@code MAYBE}: the line has a host name, {@code samenet} or {@code samehost}. */
+    enum Match {
         YES,
         MAYBE,
         NO
     }
 
-    private static Match both(Match one, Match other) {
-        if (one == Match.NO || other == Match.NO) {
-            return Match.NO;
-        }
-        return one == Match.YES && other == Match.YES ? Match.YES : Match.MAYBE;
+    /** How a client is connected. */
+    enum Transport {
+        SOCKET,
+        PLAIN,
+        TLS,
+        GSS
     }
 
     /** Whether somebody is let in. */
@@ -144,13 +180,32 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
         return plain ? encrypted.or(lets(database, user, from, false)) : encrypted;
     }
 
+    /** Whether no TCP connection of this role to this database is accepted, from any address. */
+    boolean refusesEverywhere(String database, String user) {
+        Set<Transport> rejected = new HashSet<>();
+        for (Rule rule : rules) {
+            if (!rule.covers(user) || !rule.covers(database, user)) {
+                continue;
+            }
+            for (Transport transport : List.of(Transport.PLAIN, Transport.TLS, Transport.GSS)) {
+                if (rule.covers(transport) && !rejected.contains(transport) && !rule.rejects()) {
+                    return false;
+                }
+                if (rule.covers(transport) && ALL.equals(rule.address())) {
+                    rejected.add(transport);
+                }
+            }
+        }
+        return true;
+    }
+
     /** The first line that fits decides; one that may fit leaves open what the next ones say. */
     private Access lets(String database, String user, InetAddress from, boolean encrypted) {
         boolean mayLet = false;
         boolean mayReject = false;
         for (Rule rule : rules) {
             Match match = rule.match(database, user, from, encrypted);
-            boolean rejects = rule.method().equals("reject");
+            boolean rejects = rule.rejects();
             mayLet |= match != Match.NO && !rejects;
             mayReject |= match != Match.NO && rejects;
             if (match == Match.YES) {

@@ -26,7 +26,14 @@ public record KeptWal(long size, List<Slot> slots, @Nullable Instant unarchived)
      * @param kept what is kept for it
      * @param idleSince when its consumer was there last; null: it is there, or nobody knows
      * @param status {@code wal_status} of pg_replication_slots; empty: nothing is reserved
+     * @param invalidation its {@code invalidation_reason}; null: it is valid, or the server is
+     *     older than version 17
      */
     public record Slot(
-            String name, boolean active, long kept, @Nullable Instant idleSince, String status) {}
+            String name,
+            boolean active,
+            long kept,
+            @Nullable Instant idleSince,
+            String status,
+            @Nullable String invalidation) {}
 }

@@ -3,6 +3,7 @@ package io.pgbaton.operations.readiness;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
+import io.pgbaton.connect.node.SlotInvalidation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,14 +19,15 @@ public final class KeptWalReader {
      */
     private static final String SLOTS =
             """
-            select slot_name, active, coalesce(wal_status, '') as status,
+            select slot_name, active, coalesce(wal_status, '') as status, %s as invalidation,
                    extract(epoch from (to_jsonb(s) ->> 'inactive_since')::timestamptz)::bigint as idle,
                    coalesce(pg_wal_lsn_diff(case when pg_is_in_recovery()
                      then greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
                      else pg_current_wal_lsn() end, restart_lsn), 0)::bigint as kept
               from pg_replication_slots s where to_jsonb(s) ->> 'synced' is distinct from 'true'
             order by slot_name\
-            """;
+            """
+                    .formatted(SlotInvalidation.REASON);
 
     private static final String ARCHIVER =
             """
@@ -56,7 +58,8 @@ public final class KeptWalReader {
                             "t".equals(rows.get(row, "active")),
                             Long.parseLong(String.valueOf(rows.get(row, "kept"))),
                             instant(rows.get(row, "idle")),
-                            String.valueOf(rows.get(row, "status"))));
+                            String.valueOf(rows.get(row, "status")),
+                            rows.get(row, "invalidation")));
         }
         long size =
                 session.query(MAY_LOOK, patience).isTrue()

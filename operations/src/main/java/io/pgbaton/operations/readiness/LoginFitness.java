@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,15 @@ final class LoginFitness {
                                         .formatted(who, login.most(), needed)));
             }
             Instant until = login.until();
-            if (until != null && until.isBefore(now.plus(RENEWAL))) {
+            boolean streams = spec.credentials().replication().user().equals(login.role());
+            if (streams && until != null && until.isBefore(now)) {
+                found.add(
+                        Defect.unfit(
+                                node,
+                                "the password of the replication %1$s expired on %2$s, so no standby can log in with it: alter %1$s valid until 'infinity'"
+                                        .formatted(
+                                                who, LocalDate.ofInstant(until, ZoneOffset.UTC))));
+            } else if (until != null && until.isBefore(now.plus(RENEWAL))) {
                 found.add(
                         Defect.weak(
                                 node,
@@ -66,6 +75,19 @@ final class LoginFitness {
                                                     logins.unendable()))));
         }
         return found;
+    }
+
+    /** Streams that are running outlive the loss of the attribute. */
+    static Optional<Defect> withoutReplication(
+            ClusterSpec spec, String node, NodeProfile.Authentication logins) {
+        String role = spec.credentials().replication().user();
+        return logins.roles().contains(role) && !logins.replicationRoles().contains(role)
+                ? Optional.of(
+                        Defect.unfit(
+                                node,
+                                "role %1$s lacks the REPLICATION attribute, so no standby can start to stream with it: alter role %1$s replication"
+                                        .formatted(role)))
+                : Optional.empty();
     }
 
     private static int needed(ClusterSpec spec, @Nullable String role) {

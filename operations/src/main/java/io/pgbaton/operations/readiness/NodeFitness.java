@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param wal what it cannot remove
  * @param headroom what it may run out of
  * @param certifiedUntil when its certificate ends; null where it has shown none
+ * @param profile what is compared between the primary and its standbys
  */
 public record NodeFitness(
         InetAddress address,
@@ -31,7 +32,8 @@ public record NodeFitness(
         Logins logins,
         KeptWal wal,
         Headroom headroom,
-        @Nullable Instant certifiedUntil) {
+        @Nullable Instant certifiedUntil,
+        NodeProfile profile) {
 
     public NodeFitness {
         weak = List.copyOf(weak);
@@ -93,7 +95,8 @@ public record NodeFitness(
                 logins,
                 KeptWal.UNKNOWN,
                 Headroom.PLENTY,
-                certifiedUntil);
+                certifiedUntil,
+                profile);
     }
 
     /**
@@ -113,6 +116,7 @@ public record NodeFitness(
                 logins,
                 wal,
                 headroom,
-                certifiedUntil);
+                certifiedUntil,
+                profile.at(source));
     }
 }

@@ -16,14 +16,17 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What would surprise people at the next failover, found while all is well. Pure.
  *
  * @param defects the worst first
  * @param unknown by node, what only a move of the write role to it would show
+ * @param unchecked what else could not be checked, and why; each text begins with "whether"
  */
-public record Readiness(List<Defect> defects, SortedMap<String, String> unknown) {
+public record Readiness(
+        List<Defect> defects, SortedMap<String, String> unknown, List<Defect> unchecked) {
 
     /** Nothing is known to be wrong. */
     public static final Readiness GOOD = new Readiness(List.of());
@@ -40,11 +43,27 @@ public record Readiness(List<Defect> defects, SortedMap<String, String> unknown)
                         .sorted((one, other) -> one.weight().compareTo(other.weight()))
                         .toList();
         unknown = Collections.unmodifiableSortedMap(new TreeMap<>(unknown));
+        unchecked = List.copyOf(unchecked);
     }
 
     /** With nothing that is unknown. */
     public Readiness(List<Defect> defects) {
         this(defects, new TreeMap<>());
+    }
+
+    /** Where everything else could be checked. */
+    public Readiness(List<Defect> defects, SortedMap<String, String> unknown) {
+        this(defects, unknown, List.of());
+    }
+
+    /** The findings of both. */
+    public Readiness and(Readiness other) {
+        SortedMap<String, String> open = new TreeMap<>(other.unknown);
+        open.putAll(unknown);
+        return new Readiness(
+                Stream.concat(defects.stream(), other.defects.stream()).toList(),
+                open,
+                Stream.concat(unchecked.stream(), other.unchecked.stream()).toList());
     }
 
     /**
@@ -71,6 +90,10 @@ public record Readiness(List<Defect> defects, SortedMap<String, String> unknown)
             Instant now) {
         List<Defect> found = new ArrayList<>(tried);
         SortedMap<String, String> unknown = new TreeMap<>();
+        boolean synchronous =
+                keeper == Keeper.PGBATON
+                        || nodes.values().stream()
+                                .anyMatch(of -> !of.inRecovery() && namesStandbys(of.settings()));
         for (ClusterSpec.Node node : spec.nodes()) {
             NodeFitness fitness = nodes.get(node.name());
             if (fitness == null) {
@@ -89,11 +112,16 @@ public record Readiness(List<Defect> defects, SortedMap<String, String> unknown)
                                                     delayRemedy(keeper, spec, nodes))));
                 }
             }
+            if (node.promotable() || !fitness.inRecovery()) {
+                found.addAll(asPrimary(keeper, node.name(), fitness.settings(), synchronous));
+            }
             if (keeper == Keeper.PGBATON) {
                 found.addAll(forPgbaton(node.name(), fitness));
             }
             found.addAll(toMend(keeper, spec, node.name(), fitness));
             found.addAll(LoginFitness.of(spec, node.name(), fitness.logins(), now));
+            LoginFitness.withoutReplication(spec, node.name(), fitness.profile().authentication())
+                    .ifPresent(found::add);
             found.addAll(SettingsFitness.of(keeper, spec, nodes, node.name(), fitness));
             found.addAll(
                     WalFitness.of(keeper, spec, node.name(), fitness.wal(), fitness.settings()));
@@ -121,6 +149,38 @@ public record Readiness(List<Defect> defects, SortedMap<String, String> unknown)
                 new ArrayList<>(WalFitness.of(Keeper.PATRONI, spec, node, wal, settings));
         found.addAll(headroom.defects(node));
         SettingsFitness.flaws(node, settings).ifPresent(found::add);
+        found.addAll(asPrimary(Keeper.PATRONI, node, settings, namesStandbys(settings)));
+        return found;
+    }
+
+    private static boolean namesStandbys(ServerSettings settings) {
+        return !settings.get("synchronous_standby_names").now().isBlank();
+    }
+
+    /**
+     * Defects that take effect while the node is the primary.
+     *
+     * @param synchronous whether the cluster relies on synchronous replication
+     */
+    private static List<Defect> asPrimary(
+            Keeper keeper, String node, ServerSettings settings, boolean synchronous) {
+        List<Defect> found = new ArrayList<>();
+        if (synchronous) {
+            settings.version()
+                    .synchronousCommitDefect()
+                    .ifPresent(text -> found.add(Defect.weak(node, text)));
+        }
+        Duration idle = settings.idleSlotTimeout();
+        if (!idle.isZero()) {
+            found.add(
+                    Defect.weak(
+                            node,
+                            "%s is %s: as the primary it invalidates the replication slot of a standby that is down for longer, and that standby may then have to be re-cloned; limit WAL with max_slot_wal_keep_size instead; %s"
+                                    .formatted(
+                                            ServerSettings.IDLE_SLOTS,
+                                            Quantity.text(idle),
+                                            keeper.load(ServerSettings.IDLE_SLOTS, "0"))));
+        }
         return found;
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.operations.readiness;
 
+import io.pgbaton.operations.adoption.ServerVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,9 @@ public record ServerSettings(
                     "max_prepared_transactions",
                     "max_locks_per_transaction");
 
+    /** Exists from PostgreSQL 18 on; in seconds. */
+    static final String IDLE_SLOTS = "idle_replication_slot_timeout";
+
     /** All names that are looked at. */
     public static final List<String> NAMES =
             Stream.of(
@@ -53,6 +57,7 @@ public record ServerSettings(
                             TARGETS,
                             LIMITS,
                             List.of(
+                                    "server_version_num",
                                     "recovery_target_timeline",
                                     "hot_standby",
                                     "wal_level",
@@ -63,6 +68,7 @@ public record ServerSettings(
                                     "max_wal_size",
                                     "wal_keep_size",
                                     "max_slot_wal_keep_size",
+                                    IDLE_SLOTS,
                                     "wal_sender_timeout",
                                     "wal_receiver_timeout",
                                     "recovery_min_apply_delay"))
@@ -136,6 +142,15 @@ public record ServerSettings(
     /** In force, in bytes, of one in megabytes; below zero: none. */
     long bytes(String name) {
         return Long.parseLong(get(name).now()) << 20;
+    }
+
+    public ServerVersion version() {
+        return new ServerVersion((int) now("server_version_num"));
+    }
+
+    /** How long a replication slot may be unused before it is invalidated; zero: without limit. */
+    Duration idleSlotTimeout() {
+        return Duration.ofSeconds(byName.containsKey(IDLE_SLOTS) ? now(IDLE_SLOTS) : 0);
     }
 
     /** These settings, with flaws in other files of the server, too. */

@@ -3,6 +3,7 @@ package io.pgbaton.operations.readiness;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Sites;
+import io.pgbaton.connect.node.SlotInvalidation;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ final class WalFitness {
     private Optional<String> told(KeptWal.Slot slot) {
         Optional<String> standby = standby(slot.name());
         if (standby.isPresent() && !slot.active()) {
-            Optional<String> gone = gone(standby.get(), slot.status());
+            Optional<String> gone = gone(standby.get(), slot);
             if (gone.isPresent()) {
                 return gone;
             }
@@ -105,12 +106,15 @@ final class WalFitness {
     }
 
     /** The standby comes too late, or soon will. */
-    private Optional<String> gone(String standby, String status) {
-        return switch (status) {
+    private Optional<String> gone(String standby, KeptWal.Slot slot) {
+        return switch (slot.status()) {
             case "lost" ->
                     Optional.of(
-                            "has removed WAL that %s needs (max_slot_wal_keep_size): without a restore_command, %s"
-                                    .formatted(standby, keeper.reclone(spec, standby)));
+                            "has invalidated the slot that kept the WAL that %s needs (%s): without a restore_command, %s"
+                                    .formatted(
+                                            standby,
+                                            SlotInvalidation.cause(slot.invalidation()),
+                                            keeper.reclone(spec, standby)));
             case "unreserved" ->
                     Optional.of(
                             "is about to remove WAL that %s needs (max_slot_wal_keep_size): start it now"

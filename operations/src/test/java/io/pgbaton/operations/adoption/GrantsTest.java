@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class GrantsTest {
@@ -61,6 +62,18 @@ class GrantsTest {
 
         // Then
         assertThat(grants).noneMatch(g -> g.statement().contains("log_statement"));
+    }
+
+    @Test
+    void shouldNotRequireWhatOnlyTheCurrentScriptGrants() {
+        // When
+        List<Grants.Grant> grants =
+                Stream.concat(Grants.of(ROLES).stream(), Grants.further(ROLES).stream()).toList();
+
+        // Then
+        assertThat(grants)
+                .extracting(Grants.Grant::statement)
+                .noneMatch(s -> s.matches(".*(pg_ident|test_replication_login|library_files).*"));
     }
 
     @Test

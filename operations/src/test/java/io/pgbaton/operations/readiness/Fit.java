@@ -44,6 +44,8 @@ public final class Fit {
                         "wal_receiver_timeout", "3000")
                 .forEach(this::set);
         set("recovery_min_apply_delay", "0");
+        set("server_version_num", "180001");
+        set(ServerSettings.IDLE_SLOTS, "0");
     }
 
     /** The node with this number: the first is the primary. */
@@ -120,7 +122,8 @@ public final class Fit {
                 logins,
                 wal,
                 headroom,
-                certifiedUntil);
+                certifiedUntil,
+                new Profile(number).inRecovery(inRecovery).build());
     }
 
     private static HbaRules lets(String address, String... databases) {
@@ -134,7 +137,9 @@ public final class Fit {
                                 Set.of("all"),
                                 address,
                                 mask,
-                                "scram-sha-256")),
+                                "scram-sha-256",
+                                Set.of(),
+                                "")),
                 false);
     }
 }

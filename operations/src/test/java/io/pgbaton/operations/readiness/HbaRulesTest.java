@@ -40,7 +40,16 @@ class HbaRulesTest {
             String method,
             Access lets) {
         // Given
-        Rule rule = new Rule(type, Set.of(database), Set.of(user), address, netmask, method);
+        Rule rule =
+                new Rule(
+                        type,
+                        Set.of(database),
+                        Set.of(user),
+                        address,
+                        netmask,
+                        method,
+                        Set.of(),
+                        "");
 
         // When
         Access let = follow(new HbaRules(List.of(rule), false), "prefer");
@@ -50,10 +59,19 @@ class HbaRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"postgres, YES", "all, YES", "replication, NO", "orders, NO", "/^post, UNKNOWN"})
+    @CsvSource({"postgres, YES", "all, YES", "replication, NO", "orders, NO"})
     void shouldTellWhetherARoleIsLetIntoADatabase(String databases, Access lets) {
         // Given
-        Rule rule = new Rule("host", Set.of(databases), Set.of("repl"), "all", null, "trust");
+        Rule rule =
+                new Rule(
+                        "host",
+                        Set.of(databases),
+                        Set.of("repl"),
+                        "all",
+                        null,
+                        "trust",
+                        Set.of(),
+                        "");
 
         // When
         Access let =
@@ -68,7 +86,16 @@ class HbaRulesTest {
     @CsvSource({"prefer, YES", "require, YES", "verify-full, YES", "disable, NO"})
     void shouldAskForWhatTheRoleUses(String mode, Access lets) {
         // Given
-        Rule encrypted = new Rule("hostssl", Set.of("replication"), Set.of("all"), "all", null, "");
+        Rule encrypted =
+                new Rule(
+                        "hostssl",
+                        Set.of("replication"),
+                        Set.of("all"),
+                        "all",
+                        null,
+                        "",
+                        Set.of(),
+                        "");
 
         // When
         Access let = follow(new HbaRules(List.of(encrypted), true), mode);
@@ -82,7 +109,16 @@ class HbaRulesTest {
     void shouldGoByTheFirstLineThatFits(String rejected, Access lets) {
         // Given
         Rule not = rule(rejected, "reject");
-        Rule all = new Rule("host", Set.of("replication"), Set.of("all"), "all", null, "trust");
+        Rule all =
+                new Rule(
+                        "host",
+                        Set.of("replication"),
+                        Set.of("all"),
+                        "all",
+                        null,
+                        "trust",
+                        Set.of(),
+                        "");
 
         // When
         Access let = follow(new HbaRules(List.of(not, all), false), "prefer");
@@ -93,7 +129,14 @@ class HbaRulesTest {
 
     private static Rule rule(String address, String method) {
         return new Rule(
-                "host", Set.of("replication"), Set.of("all"), address, "255.255.255.255", method);
+                "host",
+                Set.of("replication"),
+                Set.of("all"),
+                address,
+                "255.255.255.255",
+                method,
+                Set.of(),
+                "");
     }
 
     private static Access follow(HbaRules rules, String mode) {

@@ -62,6 +62,13 @@ class LoginFitnessTest {
     }
 
     @Test
+    void shouldBarANodeWhereTheReplicationPasswordHasExpired() {
+        assertThat(found(new NodeFitness.Login("r", true, -1, NOW.minusSeconds(1))))
+                .extracting(Defect::weight)
+                .containsExactly(Defect.Weight.UNFIT);
+    }
+
+    @Test
     void shouldNameTheSessionsThatOnlyASuperuserCanEnd() {
         // When
         List<Defect> found =

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReadinessTest {
 
@@ -29,6 +32,65 @@ class ReadinessTest {
     @Test
     void shouldFindNothingWhereAllIsWell() {
         assertThat(readiness().defects()).isEmpty();
+    }
+
+    /** A switchover stays possible, because the update needs one. */
+    @Test
+    void shouldWarnOfAReleaseThatAcknowledgesCommitsWithoutAStandby() {
+        // Given
+        put(2, Fit.node(2).set("server_version_num", "170004"));
+        put(3, Fit.node(3).set("server_version_num", "170005"));
+
+        // When
+        Readiness readiness = readiness();
+
+        // Then
+        assertThat(readiness.told())
+                .singleElement()
+                .asString()
+                .startsWith("pg2: runs PostgreSQL 17.4")
+                .endsWith("update it to 17.5 or later");
+        assertThat(readiness.against("pg2")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "140017, ANY 1 (*), 14.18",
+        "150012, pg2, 15.13",
+        "160008, pg2, 16.9",
+        "170000, pg2, 17.5",
+        "140018, pg2,",
+        "150013, pg2,",
+        "160009, pg2,",
+        "180000, pg2,",
+        "160008, '',"
+    })
+    void shouldNameAnOldMinorReleaseOnlyWhereCommitsWaitForStandbys(
+            String version, String names, @Nullable String fix) {
+        // Given
+        put(
+                1,
+                Fit.node(1)
+                        .set("server_version_num", version)
+                        .set("synchronous_standby_names", names));
+
+        // When
+        List<String> told = Readiness.of(Keeper.OTHERS, spec, nodes, tried, NOW).told();
+
+        // Then
+        assertThat(told).hasSize(fix == null ? 0 : 1).allMatch(text -> text.contains("to " + fix));
+    }
+
+    @Test
+    void shouldWarnThatSlotsOfAbsentStandbysExpire() {
+        // Given
+        put(2, Fit.node(2).set("idle_replication_slot_timeout", "3600"));
+
+        // Then
+        assertThat(readiness().told())
+                .singleElement()
+                .asString()
+                .startsWith("pg2: idle_replication_slot_timeout is 1h");
     }
 
     @Test

@@ -68,6 +68,20 @@ class WalFitnessTest {
     }
 
     @Test
+    void shouldNameTheSettingThatInvalidatedASlot() {
+        // Given
+        KeptWal.Slot slot =
+                new KeptWal.Slot("pgbaton_7_pg2", false, 0, SINCE, "lost", "idle_timeout");
+
+        // Then
+        assertThat(told(new KeptWal(-1, List.of(slot), null)))
+                .singleElement()
+                .asString()
+                .contains("idle_replication_slot_timeout")
+                .doesNotContain("max_slot_wal_keep_size");
+    }
+
+    @Test
     void shouldSayThatAStandbyComesTooLateOrSoonWill() {
         assertThat(told(slot("pgbaton_7_pg2", false, 0, "lost")))
                 .singleElement()
@@ -104,6 +118,8 @@ class WalFitnessTest {
     private static KeptWal slot(String name, boolean active, long megabytes, String status) {
         @Nullable Instant idle = active ? null : SINCE;
         return new KeptWal(
-                -1, List.of(new KeptWal.Slot(name, active, megabytes << 20, idle, status)), null);
+                -1,
+                List.of(new KeptWal.Slot(name, active, megabytes << 20, idle, status, null)),
+                null);
     }
 }

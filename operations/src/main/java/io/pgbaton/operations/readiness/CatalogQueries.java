@@ -1,0 +1,69 @@
+package io.pgbaton.operations.readiness;
+
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Rows;
+import io.pgbaton.connect.node.Session;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Queries in an open transaction, some of which may fail without ending it. */
+final class CatalogQueries {
+
+    private final Session session;
+    private final Duration patience;
+
+    CatalogQueries(Session session, Duration patience) throws NodeException {
+        this.session = session;
+        this.patience = patience;
+        session.query("savepoint profile", patience);
+    }
+
+    /** One row of a result. */
+    record Row(Rows rows, int index) {
+
+        static List<Row> of(Rows rows) {
+            return IntStream.range(0, rows.size()).mapToObj(index -> new Row(rows, index)).toList();
+        }
+
+        @Nullable String nullable(String column) {
+            return rows.get(index, column);
+        }
+
+        /** Empty for SQL NULL. */
+        String text(String column) {
+            return Objects.requireNonNullElse(nullable(column), "");
+        }
+
+        boolean is(String column) {
+            return "t".equals(nullable(column));
+        }
+
+        /** A column with one value on each line. */
+        Set<String> lines(String column) {
+            return text(column).lines().collect(Collectors.toUnmodifiableSet());
+        }
+    }
+
+    List<Row> rows(String sql) throws NodeException {
+        return Row.of(session.query(sql, patience));
+    }
+
+    /** Empty where the server answers with an error. */
+    Optional<List<Row>> attempt(String sql) throws NodeException {
+        try {
+            return Optional.of(rows(sql));
+        } catch (NodeException e) {
+            if (e.kind() != NodeException.Kind.SQL) {
+                throw e;
+            }
+            session.query("rollback to savepoint profile", patience);
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.pgbaton.operations.readiness;
+
+import io.pgbaton.cluster.spec.ClusterSpec;
+import java.util.stream.Collectors;
+
+/**
+ * The result of one node's login at another as the replication role.
+ *
+ * @param detail libpq's error, or why nothing was tried; empty on success
+ */
+public record LoginAttempt(String from, String to, Result result, String detail) {
+
+    /** How far it got. */
+    public enum Result {
+        SUCCEEDED,
+        /** The node could not stream from the other one. */
+        FAILED,
+        /** It could stream, but not connect to database postgres, as pg_rewind does. */
+        NO_REWIND,
+        UNTESTED
+    }
+
+    /** libpq's error in one line, without the address, which differs for each node. */
+    String cause() {
+        return detail.lines()
+                .filter(
+                        line ->
+                                !line.startsWith("\t")
+                                        && !line.startsWith("password retrieved from file"))
+                .map(
+                        line ->
+                                line.replaceFirst(
+                                                "^connection to server .*? failed: (FATAL: +)?", "")
+                                        .strip())
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    /**
+     * What to do about a failure. libpq's messages may be translated; then the advice is general.
+     */
+    String remedy(ClusterSpec.Replication role) {
+        if (detail.contains("password authentication failed")) {
+            return "put the role's current password into %s on the hosts that connect, and check that it has not expired"
+                    .formatted(role.passFile());
+        }
+        if (detail.contains("no password supplied")) {
+            return "on the hosts that connect, %s must exist, belong to PostgreSQL's system user, have mode 0600, and have a line that matches every node, such as *:*:*:%s:PASSWORD"
+                    .formatted(role.passFile(), role.user());
+        }
+        if (detail.contains("pg_hba.conf")) {
+            return "correct pg_hba.conf, and reload";
+        }
+        if (detail.contains("max_wal_senders")) {
+            return "end replication connections that are not needed, or raise max_wal_senders";
+        }
+        if (detail.contains("certificate")
+                || detail.contains("SSL")
+                || detail.contains("private key")) {
+            return "check the certificates, and the files of credentials.replication.options on the hosts that connect";
+        }
+        return "check the role, %s, listen_addresses and the network between the nodes"
+                .formatted(role.passFile());
+    }
+
+    /** A failure, as a clause about the node that tried. */
+    public String failure(ClusterSpec.Replication role) {
+        return "cannot log in to %s as the replication role %s (%s): %s"
+                .formatted(to, role.user(), cause(), remedy(role));
+    }
+}

@@ -1,0 +1,80 @@
+package io.pgbaton.operations.readiness;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The primary and one of its standbys, and the differences found between them. Not thread-safe. */
+final class NodePair {
+
+    private static final int LISTED = 5;
+
+    final NodeProfile primary;
+    final NodeProfile standby;
+
+    private final String primaryName;
+    private final String standbyName;
+    private final AllowedDifferences allowed;
+    private final List<Defect> defects = new ArrayList<>();
+    private final List<Defect> unchecked = new ArrayList<>();
+
+    NodePair(
+            Map.Entry<String, NodeProfile> primary,
+            Map.Entry<String, NodeProfile> standby,
+            AllowedDifferences allowed) {
+        this.primary = primary.getValue();
+        this.standby = standby.getValue();
+        this.primaryName = primary.getKey();
+        this.standbyName = standby.getKey();
+        this.allowed = allowed;
+    }
+
+    String primaryName() {
+        return primaryName;
+    }
+
+    String standbyName() {
+        return standbyName;
+    }
+
+    boolean allows(String name) {
+        return allowed.allows(name, primaryName, standbyName);
+    }
+
+    /**
+     * Reports a difference, unless it is declared.
+     *
+     * @param name by which it can be declared
+     * @param outage whether clients would fail, or get wrong results, once the standby is promoted
+     */
+    void differs(String name, boolean outage, String text) {
+        if (!allows(name)) {
+            defects.add(
+                    new Defect(
+                            standbyName,
+                            outage ? Defect.Weight.UNFIT : Defect.Weight.WEAK,
+                            text + allowed.hint(name)));
+        }
+    }
+
+    /** Reports what could not be compared, unless a difference there is declared. */
+    void unknown(String name, String text) {
+        if (!allows(name)) {
+            unchecked.add(Defect.weak(standbyName, text));
+        }
+    }
+
+    Readiness result() {
+        return new Readiness(defects, new TreeMap<>(), unchecked);
+    }
+
+    /** The first few of any number of names. */
+    static String some(Collection<String> names) {
+        int more = names.size() - LISTED;
+        return names.stream().limit(LISTED).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+}

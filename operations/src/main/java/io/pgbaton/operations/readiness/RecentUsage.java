@@ -1,0 +1,67 @@
+package io.pgbaton.operations.readiness;
+
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.Login;
+import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Session;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what a managed cluster's databases use, and keeps each answer for a minute: the checks
+ * repeat every few seconds while an alert is firing. Thread-safe.
+ */
+public final class RecentUsage implements DatabaseUsage.Source {
+
+    private static final Duration KEPT = Duration.ofMinutes(1);
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    /** One of both is null. */
+    private record Answer(
+            long at, @Nullable DatabaseUsage usage, @Nullable NodeException refusal) {}
+
+    private final NodeDialer dialer;
+    private final ClusterSpec spec;
+    private final LongSupplier nanos;
+    private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+
+    /**
+     * @param nanos a monotonic clock
+     */
+    public RecentUsage(NodeDialer dialer, ClusterSpec spec, LongSupplier nanos) {
+        this.dialer = dialer;
+        this.spec = spec;
+        this.nanos = nanos;
+    }
+
+    @Override
+    public DatabaseUsage of(String node, String database) throws NodeException {
+        answers.values().removeIf(answer -> nanos.getAsLong() - answer.at() > KEPT.toNanos());
+        Answer answer = answers.computeIfAbsent(database, _ -> read(node, database));
+        DatabaseUsage usage = answer.usage();
+        if (usage == null) {
+            throw Objects.requireNonNull(answer.refusal());
+        }
+        return usage;
+    }
+
+    /** Has the next questions answered by the server. */
+    public void forget() {
+        answers.clear();
+    }
+
+    private Answer read(String node, String database) {
+        Login login = Login.look(spec.credentials().control(), database);
+        try (Session session = dialer.connect(spec.nodeOrThrow(node).address(), login, PATIENCE)) {
+            new ProfileReader(PATIENCE).begin(session);
+            return new Answer(nanos.getAsLong(), DatabaseUsage.read(session, PATIENCE), null);
+        } catch (NodeException e) {
+            return new Answer(nanos.getAsLong(), null, e);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.pgbaton.operations.readiness;
+
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.Conninfo;
+import io.pgbaton.connect.node.ControlSession;
+import io.pgbaton.connect.node.Login;
+import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Session;
+import io.pgbaton.connect.node.Sql;
+import io.pgbaton.operations.readiness.LoginAttempt.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has a node log in at others as a standby would, with its own password file, certificates, name
+ * resolution and route (docs/decisions/0111). The connection is a separate one, so a stream that is
+ * running is not touched.
+ */
+public final class ReplicationLoginProbe {
+
+    private static final String GRANTED =
+            "select has_function_privilege(to_regprocedure('pgbaton.test_replication_login(name, text)'), 'execute')";
+
+    /** A WAL receiver looks its password up under this database name (libpqwalreceiver.c). */
+    private static final String STREAM = " dbname=replication replication=true";
+
+    private static final String REWIND = " dbname=postgres";
+
+    /** As long as a standby waits; dblink ignores connect_timeout. */
+    private static final String TIMEOUT = "set statement_timeout = '2s'";
+
+    private static final String CANCELED = "57014";
+    private static final Duration PATIENCE = Duration.ofSeconds(4);
+
+    private final NodeDialer dialer;
+    private final ClusterSpec spec;
+
+    public ReplicationLoginProbe(NodeDialer dialer, ClusterSpec spec) {
+        this.dialer = dialer;
+        this.spec = spec;
+    }
+
+    /** One result for each of the targets, which are tried one after the other. */
+    public List<LoginAttempt> from(String source, List<String> targets) {
+        List<LoginAttempt> attempts = new ArrayList<>();
+        String untested = "the current grants.sql has not been run";
+        Login login = Login.look(spec.credentials().control(), ControlSession.DATABASE);
+        try (Session session =
+                dialer.connect(spec.nodeOrThrow(source).address(), login, PATIENCE)) {
+            if (session.query(GRANTED, PATIENCE).isTrue()) {
+                session.query(TIMEOUT, PATIENCE);
+                for (String target : targets) {
+                    attempts.add(attempt(session, source, target));
+                }
+            }
+        } catch (NodeException e) {
+            untested = String.valueOf(e.getMessage());
+        }
+        for (String target : targets.subList(attempts.size(), targets.size())) {
+            attempts.add(new LoginAttempt(source, target, Result.UNTESTED, untested));
+        }
+        return attempts;
+    }
+
+    private LoginAttempt attempt(Session session, String source, String target)
+            throws NodeException {
+        String conninfo = Conninfo.login(spec, target);
+        String error = error(session, conninfo + STREAM);
+        if (error != null) {
+            return new LoginAttempt(source, target, Result.FAILED, error);
+        }
+        error = error(session, conninfo + REWIND);
+        return error == null
+                ? new LoginAttempt(source, target, Result.SUCCEEDED, "")
+                : new LoginAttempt(source, target, Result.NO_REWIND, error);
+    }
+
+    /** Null on success. One time-out may be a busy host, so the login is tried twice. */
+    private @Nullable String error(Session session, String conninfo) throws NodeException {
+        String sql =
+                "select pgbaton.test_replication_login(%s, %s)"
+                        .formatted(
+                                Sql.literal(spec.credentials().replication().user()),
+                                Sql.literal(conninfo));
+        for (int tries = 0; tries < 2; tries++) {
+            try {
+                return session.query(sql, PATIENCE).single();
+            } catch (NodeException e) {
+                if (!CANCELED.equals(e.sqlState())) {
+                    throw e;
+                }
+            }
+        }
+        return "no answer within 2 s";
+    }
+}

@@ -1,0 +1,83 @@
+package io.pgbaton.operations.readiness;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Replication slots of the primary that their consumers would not find on a promoted standby. Pure.
+ */
+final class SlotDifferences {
+
+    private SlotDifferences() {}
+
+    static void compare(NodePair pair) {
+        for (NodeProfile.Slot slot : pair.primary.slots()) {
+            if (slot.temporary() || slot.invalidated() || slot.name().startsWith("pgbaton_")) {
+                continue;
+            }
+            Optional<NodeProfile.Slot> copy =
+                    pair.standby.slots().stream()
+                            .filter(other -> other.name().equals(slot.name()))
+                            .findFirst();
+            String name = "slot:" + slot.name();
+            if (slot.plugin() != null) {
+                cause(pair.standby, slot, copy)
+                        .ifPresent(
+                                cause ->
+                                        pair.differs(
+                                                name,
+                                                false,
+                                                "the logical replication slot %s would be lost in a switchover or failover to this node, and its consumer would miss changes: %s"
+                                                        .formatted(slot.name(), cause)));
+            } else if (slot.active() && copy.isEmpty()) {
+                pair.differs(
+                        name,
+                        false,
+                        "the physical replication slot %s is in use and would be lost in a switchover or failover to this node: have its consumer create the slot when it connects"
+                                .formatted(slot.name()));
+            }
+        }
+    }
+
+    /**
+     * Why the standby has no usable copy (PostgreSQL manual, "Replication Slot Synchronization").
+     */
+    private static Optional<String> cause(
+            NodeProfile standby, NodeProfile.Slot slot, Optional<NodeProfile.Slot> copy) {
+        if (!slot.failover()) {
+            return Optional.of(
+                    "it was not created with failover = true; create it again with that option (Debezium: slot.failover=true), or run ALTER SUBSCRIPTION ... SET (failover = true) on its subscriber");
+        }
+        if (copy.isPresent() && !copy.get().synced()) {
+            return Optional.of(
+                    "this node has a slot of its own with that name, which prevents the synchronization; drop that one");
+        }
+        List<String> needed =
+                Stream.of(
+                                "wal_level = logical",
+                                "hot_standby_feedback = on",
+                                "sync_replication_slots = on")
+                        .filter(
+                                wanted ->
+                                        !wanted.endsWith(
+                                                " "
+                                                        + standby.setting(
+                                                                wanted.substring(
+                                                                        0, wanted.indexOf(' ')))))
+                        .toList();
+        if (!needed.isEmpty()) {
+            return Optional.of(
+                    "it is not synchronized; set %s on this node"
+                            .formatted(String.join(", ", needed)));
+        }
+        if (copy.isEmpty() || copy.get().invalidated()) {
+            return Optional.of(
+                    "it is not synchronized; see what the slot sync worker reports in this node's log");
+        }
+        return copy.get().temporary()
+                ? Optional.of(
+                        "its copy is not usable until the consumer has confirmed newer changes; let the consumer run")
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,97 @@
+package io.pgbaton.operations.readiness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.cluster.spec.ClusterFiles;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.operations.readiness.LoginAttempt.Result;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReplicationLoginsTest {
+
+    private static final String AT = "connection to server at \"10.0.0.2\", port 5432 failed: ";
+
+    private final ClusterSpec spec = ClusterFiles.orders("pg%d", "10.0.0.%d", "");
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            FATAL:  password authentication failed for user "r" | the role's current password
+            fe_sendauth: no password supplied | mode 0600
+            FATAL:  pg_hba.conf rejects replication connection | correct pg_hba.conf
+            FATAL:  number of requested standby connections exceeds "max_wal_senders" | raise max_wal_senders
+            SSL error: sslv3 alert certificate expired | check the certificates
+            No route to host | the network
+            """)
+    void shouldBarTheNodeThatAnotherCannotLogInTo(String error, String remedy) {
+        // When
+        Readiness found =
+                found(
+                        Readiness.GOOD,
+                        toPg2("pg1", Result.SUCCEEDED, ""),
+                        toPg2("pg3", Result.FAILED, AT + error));
+
+        // Then
+        assertThat(found.against("pg2"))
+                .get()
+                .asString()
+                .startsWith("pg3 cannot log in there as the replication role r (")
+                .contains(remedy)
+                .doesNotContain("connection to server");
+        assertThat(found.against("pg3")).isEmpty();
+    }
+
+    @Test
+    void shouldOnlyWarnWhereJustTheRewindWouldFail() {
+        // When
+        Readiness found =
+                found(
+                        Readiness.GOOD,
+                        toPg2("pg1", Result.NO_REWIND, AT + "fe_sendauth: no password supplied"));
+
+        // Then
+        assertThat(found.isCritical()).isFalse();
+        assertThat(found.told()).singleElement().asString().contains("pg_rewind");
+    }
+
+    @Test
+    void shouldReportAnUntestedLoginAsUnknownAndRaiseNoAlert() {
+        // When
+        Readiness found =
+                found(
+                        Readiness.GOOD,
+                        toPg2("pg1", Result.SUCCEEDED, ""),
+                        toPg2("pg3", Result.UNTESTED, "dblink is missing"));
+
+        // Then
+        assertThat(found.defects()).isEmpty();
+        assertThat(found.unknown().get("pg2"))
+                .endsWith("log in to it as r, because dblink is missing");
+    }
+
+    @Test
+    void shouldSettleWhatTheFileLeftOpenOnlyOnceEveryNodeHasLoggedIn() {
+        // Given
+        Readiness open = new Readiness(List.of(), new TreeMap<>(Map.of("pg2", "samenet")));
+        LoginAttempt one = toPg2("pg1", Result.SUCCEEDED, "");
+
+        // Then
+        assertThat(found(open, one).unknown()).containsKey("pg2");
+        assertThat(found(open, one, toPg2("pg3", Result.SUCCEEDED, "")).unknown()).isEmpty();
+    }
+
+    private Readiness found(Readiness before, LoginAttempt... attempts) {
+        return new ReplicationLogins(List.of(attempts)).addTo(before, spec);
+    }
+
+    private static LoginAttempt toPg2(String from, Result result, String detail) {
+        return new LoginAttempt(from, "pg2", result, detail);
+    }
+}

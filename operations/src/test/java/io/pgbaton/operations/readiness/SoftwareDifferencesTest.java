@@ -1,0 +1,127 @@
+package io.pgbaton.operations.readiness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SoftwareDifferencesTest {
+
+    private static final DatabaseUsage NOTHING = new DatabaseUsage(Map.of(), Set.of(), Set.of());
+
+    private final TwoNodes nodes = new TwoNodes();
+
+    SoftwareDifferencesTest() {
+        nodes.usage.put("postgres", NOTHING);
+        nodes.usage.put(
+                "orders",
+                new DatabaseUsage(Map.of("vector", "0.10.0"), Set.of("vector"), Set.of("i")));
+        nodes.primary.extensions.put("vector", "0.10.0");
+        nodes.standby.extensions.put("vector", "0.10.0");
+        nodes.primary.libraries.add("vector");
+        nodes.standby.libraries.add("vector");
+    }
+
+    @Test
+    void shouldConnectToNoDatabaseWhileBothHostsHaveTheSame() {
+        assertThat(nodes.verdict()).isEqualTo("same");
+        assertThat(nodes.entered).isEmpty();
+    }
+
+    @Test
+    void shouldBarAStandbyThatLacksALibraryInUse() {
+        // Given
+        nodes.standby.libraries.clear();
+
+        // Then
+        assertThat(nodes.verdict()).isEqualTo("unfit");
+        assertThat(nodes.text())
+                .startsWith("pg2: lacks the library vector, which database orders uses");
+    }
+
+    @Test
+    void shouldReportAMissingPackageOnce() {
+        // Given
+        nodes.standby.libraries.clear();
+        nodes.standby.extensions.clear();
+
+        // Then
+        assertThat(nodes.compare().told())
+                .singleElement()
+                .asString()
+                .contains("lacks the extension vector");
+        nodes.allow("extension:vector");
+        assertThat(nodes.verdict()).isEqualTo("same");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.9.1, unfit", "0.11.0, same"})
+    void shouldBarAStandbyWithAnOlderExtensionThanIsInstalled(String version, String verdict) {
+        // Given
+        nodes.standby.extensions.put("vector", version);
+
+        // Then
+        assertThat(nodes.verdict()).isEqualTo(verdict);
+    }
+
+    @Test
+    void shouldIgnoreAPackageOnlyWhereNoDatabaseCanUseIt() {
+        // Given
+        nodes.primary.extensions.put("postgis", "3.5.0");
+        assertThat(nodes.verdict()).isEqualTo("same");
+
+        // When
+        nodes.usage.remove("orders");
+
+        // Then
+        assertThat(nodes.verdict()).isEqualTo("weak");
+        assertThat(nodes.text())
+                .contains("extension:postgis", "whether database orders uses that is unknown");
+    }
+
+    @Test
+    void shouldNameAMissingOutputPlugin() {
+        // Given
+        nodes.primary.libraries.add("wal2json");
+        nodes.primary.slots.add(
+                new NodeProfile.Slot("cdc", "wal2json", true, false, true, false, false));
+
+        // Then
+        assertThat(nodes.text()).contains("lacks the output plugin wal2json");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2.28, true, has collation version 2.28 for en_US.UTF-8 of database orders",
+        ", false, lacks the locale en_US.UTF-8"
+    })
+    void shouldBarAStandbyThatSortsADatabaseDifferently(
+            @Nullable String version, boolean installed, String finding) {
+        // Given
+        nodes.primary.locales.add(
+                new NodeProfile.DatabaseLocale("orders", "en_US.UTF-8", "2.17", "2.17", true));
+        nodes.standby.locales.add(
+                new NodeProfile.DatabaseLocale(
+                        "orders", "en_US.UTF-8", "2.17", version, installed));
+
+        // Then
+        assertThat(nodes.compare().against("pg2")).get().asString().startsWith(finding);
+        nodes.allow("collation");
+        assertThat(nodes.verdict()).isEqualTo("same");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"i, unfit", "c, same"})
+    void shouldReportAnotherCollationLibraryOnlyWhereColumnsUseIt(String provider, String verdict) {
+        // Given
+        nodes.primary.collationVersions.put(provider, "153.120");
+        nodes.standby.collationVersions.put(provider, "153.128");
+
+        // Then
+        assertThat(nodes.verdict()).isEqualTo(verdict);
+    }
+}

@@ -1,0 +1,65 @@
+package io.pgbaton.operations.readiness;
+
+import io.pgbaton.cluster.spec.ClusterFiles;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.NodeException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The primary pg1 and its standby pg2, to be made different and compared. */
+final class TwoNodes {
+
+    final Profile primary = new Profile(1);
+    final Profile standby = new Profile(2);
+
+    /** By database; the role cannot connect to the others. */
+    final Map<String, DatabaseUsage> usage = new TreeMap<>();
+
+    /** The databases that the comparison has connected to. */
+    final List<String> entered = new ArrayList<>();
+
+    /** The rest of the cluster file. */
+    String file = "";
+
+    /** Sets a setting on each of them. */
+    void set(String name, String onPrimary, String onStandby) {
+        primary.settings.put(name, onPrimary);
+        standby.settings.put(name, onStandby);
+    }
+
+    void allow(String name) {
+        file = "  allowedDifferences: ['" + name + "']\n";
+    }
+
+    Readiness compare() {
+        ClusterSpec spec = ClusterFiles.orders("pg%d", "10.0.0.%d", file);
+        return new StandbyComparison(Keeper.PGBATON, spec, AllowedDifferences.of(spec), this::enter)
+                .of(Map.of("pg1", primary.build(), "pg2", standby.build()));
+    }
+
+    /** The weight of the worst finding; "unknown" or "same" where there is none. */
+    String verdict() {
+        Readiness found = compare();
+        if (!found.defects().isEmpty()) {
+            return found.defects().getFirst().weight().name().toLowerCase(Locale.ROOT);
+        }
+        return found.unchecked().isEmpty() ? "same" : "unknown";
+    }
+
+    String text() {
+        return String.join("\n", compare().told());
+    }
+
+    private DatabaseUsage enter(String node, String database) throws NodeException {
+        entered.add(database);
+        DatabaseUsage known = usage.get(database);
+        if (known == null) {
+            throw new NodeException(
+                    NodeException.Kind.REJECTED, "28000", node + ": no pg_hba.conf entry");
+        }
+        return known;
+    }
+}
