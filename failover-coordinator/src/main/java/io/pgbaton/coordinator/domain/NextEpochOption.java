@@ -114,7 +114,7 @@ public final class NextEpochOption {
                         && Quorum.enough(unsealed, heard)
                         && topology.rule().acknowledgedBy(left)
                 ? Optional.of(
-                        "nobody can follow %s, so %s takes the writes back; see pg_hba.conf of %s, and the logs of %s"
+                        "nobody can follow %s, so %s takes the writes back; check the replication login at %s (password file, pg_hba.conf, certificates) in the logs of %s"
                                 .formatted(
                                         candidate.node(),
                                         topology.primary(),

@@ -81,6 +81,12 @@ public record Preflight(
                             "%s: %s; if nobody can follow, %s"
                                     .formatted(to, unknown, unfollowed(String.valueOf(to)))));
         }
+        readiness.unchecked().stream()
+                .filter(open -> open.node().equals(to))
+                .forEach(
+                        open ->
+                                checks.add(
+                                        passed(SwitchoverReport.UNKNOWN, to + ": " + open.text())));
         spec.pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
         Sites sites = spec.sites();
         if (sites != null) {

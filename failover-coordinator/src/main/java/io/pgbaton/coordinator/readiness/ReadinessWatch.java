@@ -4,11 +4,15 @@ import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.FitnessReader;
 import io.pgbaton.operations.readiness.NodeFitness;
+import io.pgbaton.operations.readiness.NodeProfile;
+import io.pgbaton.operations.readiness.PoolClient;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReplicationLogins;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +47,7 @@ public final class ReadinessWatch {
     private final RecoveryContext context;
     private final LongSupplier nanos;
     private final FitnessReader reader;
+    private final CrossChecks across;
     private final Alert alert;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
     private volatile Found last;
@@ -58,7 +64,7 @@ public final class ReadinessWatch {
      * @param at when it began; in nanoseconds
      * @param holds for how long nobody looks again
      */
-    private record Found(Readiness readiness, long at, Duration holds) {}
+    private record Found(Readiness readiness, ReplicationLogins logins, long at, Duration holds) {}
 
     /**
      * What is known of a node.
@@ -87,12 +93,23 @@ public final class ReadinessWatch {
         }
     }
 
+    /** For a site whose nodes serve no pool. */
     public ReadinessWatch(RecoveryContext context, LongSupplier nanos) {
+        this(context, nanos, List::of);
+    }
+
+    /**
+     * @param poolClients the roles that the pools log in with now
+     */
+    public ReadinessWatch(
+            RecoveryContext context, LongSupplier nanos, Supplier<List<PoolClient>> poolClients) {
+        this.across = new CrossChecks(context, nanos, poolClients);
         this.context = context;
         this.nanos = nanos;
         this.reader = new FitnessReader(PATIENCE);
         this.alert = Alert.ofCluster(context, "not-ready");
-        this.last = new Found(Readiness.GOOD, nanos.getAsLong(), Duration.ZERO);
+        this.last =
+                new Found(Readiness.GOOD, ReplicationLogins.NONE, nanos.getAsLong(), Duration.ZERO);
     }
 
     public boolean due() {
@@ -102,6 +119,12 @@ public final class ReadinessWatch {
     /** What was found last. */
     public Readiness now() {
         return last.readiness();
+    }
+
+    /** A forecast of the next failover, corrected by what was found last. */
+    public Forecast.Succession qualified(Forecast.Succession succession) {
+        Found found = last;
+        return Forecast.qualified(succession, found.readiness(), found.logins());
     }
 
     /** Whether somebody has looked since this was asked first; if not, it is done soon. */
@@ -127,6 +150,8 @@ public final class ReadinessWatch {
      */
     public void look(Promise promise, String primary) {
         long began = nanos.getAsLong();
+        boolean awaited = wanted;
+        Map<String, NodeProfile> answering = new ConcurrentHashMap<>();
         ClusterSpec spec = context.spec();
         Rehearsal rehearsal = new Rehearsal(context, promise, primary);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -135,7 +160,8 @@ public final class ReadinessWatch {
                         () ->
                                 seen.compute(
                                         node.name(),
-                                        (name, before) -> look(spec, node, before, rehearsal)));
+                                        (name, before) ->
+                                                look(node, before, rehearsal, answering)));
             }
         }
         Map<String, NodeFitness> nodes = new TreeMap<>();
@@ -148,11 +174,14 @@ public final class ReadinessWatch {
                             }
                             tried.addAll(now.tried());
                         });
-        Readiness found = Readiness.of(spec, nodes, tried, context.clock().instant());
+        ReplicationLogins logins = across.logins(answering.keySet(), primary);
+        Readiness found =
+                logins.addTo(Readiness.of(spec, nodes, tried, context.clock().instant()), spec)
+                        .and(across.differences(answering, primary, awaited));
         Readiness before = last.readiness();
         tell(before, found);
         boolean calm = found.defects().isEmpty() && before.defects().isEmpty();
-        last = new Found(found, began, calm ? EVERY : SOON);
+        last = new Found(found, logins, began, calm ? EVERY : SOON);
         wanted = false;
     }
 
@@ -170,10 +199,15 @@ public final class ReadinessWatch {
 
     /** That a node is down is told by others. */
     private Seen look(
-            ClusterSpec spec, ClusterSpec.Node node, @Nullable Seen before, Rehearsal rehearsal) {
+            ClusterSpec.Node node,
+            @Nullable Seen before,
+            Rehearsal rehearsal,
+            Map<String, NodeProfile> answering) {
         Seen known = before == null ? new Seen(null, List.of(), 0) : before;
         try {
-            known = new Seen(reader.read(context.dialer(), spec, node), known.tried(), 0);
+            NodeFitness fitness = reader.read(context.dialer(), context.spec(), node);
+            answering.put(node.name(), fitness.profile());
+            known = new Seen(fitness, known.tried(), 0);
             // Where rights are missing, it is known what it refuses.
             List<Defect> tried =
                     known.lacksRights()

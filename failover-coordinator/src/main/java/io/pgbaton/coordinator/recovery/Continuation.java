@@ -248,7 +248,7 @@ final class Continuation {
             return open(
                     now,
                     Veto.TOO_FEW_REACHABLE,
-                    "promoted, but the marker at %s is not acknowledged by %s; if none of them connects, see the pg_hba.conf of %s"
+                    "promoted, but the marker at %s is not acknowledged by %s; a standby can follow %s only if its replication login succeeds (password file, pg_hba.conf, certificates), and its log shows why one fails"
                             .formatted(marker, rule, rule.primary()));
         }
         return seal(now, timeline, followers);

@@ -2,15 +2,11 @@ package io.pgbaton.lab.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.StandingAlert;
-import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.cluster.LabAdoption;
-import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.Commands;
-import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets.Role;
 import java.sql.Connection;
@@ -30,19 +26,21 @@ class ReadinessIT {
 
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 
+    private static final ReadinessView VIEW = new ReadinessView(CLUSTER);
+
     /** Of the old primary, too: it is to follow, and reads some settings only when it starts. */
     @Test
     void shouldTellWhatAFailoverWouldBreakAt() {
         // Given
         String primary = CLUSTER.topology().primary();
-        List<String> standbys = standbys();
+        List<String> standbys = VIEW.standbys();
         String unfollowed = standbys.getFirst();
         String unwritten = standbys.getLast();
         Map<String, String> changes =
                 Map.of(
-                        data(unfollowed, "pg_hba.conf"), "/replication/d",
-                        data(unwritten, "postgresql.conf"), "$ a allow_alter_system = off",
-                        data(primary, "postgresql.conf"),
+                        VIEW.data(unfollowed, "pg_hba.conf"), "/replication/d",
+                        VIEW.data(unwritten, "postgresql.conf"), "$ a allow_alter_system = off",
+                        VIEW.data(primary, "postgresql.conf"),
                                 "$ a recovery_target_time = '2026-01-01'\\nmax_worker_processes = 2");
 
         // When
@@ -57,23 +55,70 @@ class ReadinessIT {
                             "set allow_alter_system = on",
                             primary + ": recovery_target_time is set",
                             primary + ": max_worker_processes is 2")) {
-                Await.until("an alert that says " + part, SOON, () -> told().contains(part));
+                VIEW.awaitAlert(part);
             }
-            assertThat(refusal(unfollowed))
+            assertThat(VIEW.refusal(unfollowed))
                     .contains("has no line for replication by " + Role.REPLICATION.user());
-            assertThat(refusal(unwritten)).contains("cannot store a setting");
+            assertThat(VIEW.refusal(unwritten)).contains("cannot store a setting");
         } finally {
             changes.keySet().forEach(file -> Commands.run("mv", file + ".before", file));
             CLUSTER.lab().node(unwritten).asSuperuser("SELECT pg_reload_conf()");
         }
-        Await.until("the end of the alert", SOON, () -> told().isEmpty());
-        assertThat(dryRun(unfollowed)).contains(unfollowed);
+        VIEW.awaitNoAlert();
+        assertThat(VIEW.dryRun(unfollowed)).contains(unfollowed);
+    }
+
+    /** The control role has a statement_timeout of its own, which must not hide the server's. */
+    @Test
+    void shouldReportHowAStandbyDiffersFromThePrimaryUntilThatIsDeclared() {
+        // Given
+        String different = VIEW.standbys().getFirst();
+        String alike = VIEW.standbys().getLast();
+        Map<String, String> changes =
+                Map.of(
+                        VIEW.data(different, "pg_hba.conf"), "/orders/d",
+                        VIEW.data(different, "postgresql.conf"), "$ a statement_timeout = '1min'",
+                        VIEW.data(alike, "postgresql.conf"),
+                                "$ a work_mem = 7MB\\ntimezone = 'Etc/UTC'");
+
+        // When
+        VIEW.primary().asSuperuser("SELECT pg_create_logical_replication_slot('cdc', 'pgoutput')");
+        changes.forEach((file, change) -> Commands.run("sed", "-i.before", change, file));
+
+        // Then
+        try {
+            reloadAll();
+            assertThat(VIEW.refusal(different))
+                    .contains("would refuse role app in database orders");
+            assertThat(VIEW.dryRun(alike)).contains("slot cdc would be lost");
+            VIEW.awaitAlert(different + ": statement_timeout is '60000ms', but '0' on the primary");
+            assertThat(VIEW.status())
+                    .contains("slot cdc would be lost")
+                    .doesNotContain("work_mem", "timezone");
+
+            LabAdoption.reapply(
+                    CLUSTER.lab(),
+                    yaml ->
+                            yaml
+                                    + "  allowedDifferences: ['slot:cdc', 'pg_hba.conf:app', statement_timeout@%s]\n"
+                                            .formatted(different));
+            VIEW.awaitNoAlert();
+        } finally {
+            VIEW.primary().asSuperuser("SELECT pg_drop_replication_slot('cdc')");
+            changes.keySet().forEach(file -> Commands.run("mv", file + ".before", file));
+            reloadAll();
+            LabAdoption.reapply(CLUSTER.lab(), yaml -> yaml);
+        }
+    }
+
+    private static void reloadAll() {
+        CLUSTER.lab().nodes().forEach(node -> node.asSuperuser("SELECT pg_reload_conf()"));
     }
 
     @Test
     void shouldCopyANodeAnewWhoseWalIsGone() {
         // Given
-        String away = standbys().getFirst();
+        String away = VIEW.standbys().getFirst();
         PostgresServer primary = CLUSTER.lab().node(CLUSTER.topology().primary());
         LabAdoption.reapply(CLUSTER.lab(), yaml -> yaml + "  rejoin: { reclone: automatic }\n");
         CLUSTER.lab().stop(away);
@@ -99,37 +144,6 @@ class ReadinessIT {
         primary.asSuperuser("SELECT pg_reload_conf()");
         LabAdoption.reapply(CLUSTER.lab(), yaml -> yaml);
         Health.await(CLUSTER.lab());
-    }
-
-    private static List<String> standbys() {
-        String primary = CLUSTER.topology().primary();
-        return CLUSTER.lab().nodes().stream()
-                .map(PostgresServer::name)
-                .filter(name -> !name.equals(primary))
-                .toList();
-    }
-
-    private static String data(String node, String file) {
-        return CLUSTER.lab().run().of(node).resolve("data").resolve(file).toString();
-    }
-
-    private static String refusal(String to) {
-        try {
-            return "not refused: " + dryRun(to);
-        } catch (LabFailure e) {
-            return e.advice();
-        }
-    }
-
-    private static String dryRun(String to) {
-        return LabAdoption.cli(CLUSTER.lab(), "switchover", "--dry-run", "--to", to);
-    }
-
-    private static String told() {
-        return CLUSTER.etcd()
-                .get(Key.alert(LabClusterFile.CLUSTER, "not-ready", LabClusterFile.CLUSTER))
-                .map(StandingAlert::text)
-                .orElse("");
     }
 
     /** Whether a slot of pgbaton's is. */

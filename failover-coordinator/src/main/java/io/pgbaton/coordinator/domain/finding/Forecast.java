@@ -5,6 +5,8 @@ import io.pgbaton.cluster.domain.Outlook;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReplicationLogins;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -30,6 +32,7 @@ public record Forecast(
         Set<String> following) {
 
     private static final String NOT_REPLACED = "a dead primary is not replaced";
+    private static final String NOBODY = "nobody takes over: ";
 
     /** Who would take the role over. */
     public sealed interface Succession {
@@ -37,12 +40,37 @@ public record Forecast(
         /** One of these. */
         record Of(Collection<String> nodes) implements Succession {}
 
+        /** A standby is promoted, and it may be one of these, which would not serve clients. */
+        record AtRisk(Collection<String> notReady) implements Succession {}
+
+        /** One of these, if the standbys can log in there, which could not be tested. */
+        record Untested(Collection<String> nodes, String why) implements Succession {}
+
         /**
          * Nobody, without a person.
          *
          * @param meant whether the cluster file or a person wants it so
          */
         record Nobody(String why, boolean meant) implements Succession {}
+    }
+
+    /**
+     * A succession, corrected by the readiness checks. A failover promotes the standby with the
+     * most WAL whether or not it is ready, so one candidate that is not puts the failover at risk.
+     */
+    public static Succession qualified(
+            Succession succession, Readiness readiness, ReplicationLogins logins) {
+        if (!(succession instanceof Succession.Of(Collection<String> nodes))) {
+            return succession;
+        }
+        List<String> notReady =
+                nodes.stream().filter(node -> readiness.against(node).isPresent()).toList();
+        if (!notReady.isEmpty()) {
+            return new Succession.AtRisk(notReady);
+        }
+        return logins.untested(nodes)
+                .<Succession>map(why -> new Succession.Untested(nodes, why))
+                .orElse(succession);
     }
 
     /**
@@ -64,7 +92,7 @@ public record Forecast(
     public static Optional<Finding> unreplaced(Outlook outlook) {
         return outlook.losses().stream()
                 .findFirst()
-                .filter(Outlook.Loss::harm)
+                .filter(loss -> loss.harm() && loss.then().startsWith(NOBODY))
                 .map(
                         loss ->
                                 Finding.critical(
@@ -79,9 +107,22 @@ public record Forecast(
             case Succession.Of some ->
                     new Outlook.Loss(
                             primary, false, String.join(" or ", some.nodes()) + " takes over");
-            case Succession.Nobody nobody ->
+            case Succession.AtRisk risk ->
                     new Outlook.Loss(
-                            primary, !nobody.meant(), "nobody takes over: " + nobody.why());
+                            primary,
+                            true,
+                            "the failover may hang or leave clients without service, because %s %s not ready to be promoted (see the alert not-ready)"
+                                    .formatted(
+                                            String.join(" and ", risk.notReady()),
+                                            risk.notReady().size() == 1 ? "is" : "are"));
+            case Succession.Untested open ->
+                    new Outlook.Loss(
+                            primary,
+                            false,
+                            "%s takes over, provided that the replication role can log in there; that is untested, because %s"
+                                    .formatted(String.join(" or ", open.nodes()), open.why()));
+            case Succession.Nobody nobody ->
+                    new Outlook.Loss(primary, !nobody.meant(), NOBODY + nobody.why());
         };
     }
 

@@ -1,0 +1,116 @@
+package io.pgbaton.coordinator.readiness;
+
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.ControlSession;
+import io.pgbaton.connect.node.Login;
+import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Session;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.operations.readiness.AllowedDifferences;
+import io.pgbaton.operations.readiness.Defect;
+import io.pgbaton.operations.readiness.Keeper;
+import io.pgbaton.operations.readiness.NodeProfile;
+import io.pgbaton.operations.readiness.PoolClient;
+import io.pgbaton.operations.readiness.PoolClientAccess;
+import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.RecentUsage;
+import io.pgbaton.operations.readiness.ReplicationLoginProbe;
+import io.pgbaton.operations.readiness.ReplicationLogins;
+import io.pgbaton.operations.readiness.StandbyComparison;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import org.jboss.logging.Logger;
+
+/** The readiness checks that involve more than one server. They block, and change nothing. */
+final class CrossChecks {
+
+    private static final Logger LOG = Logger.getLogger(CrossChecks.class);
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    private final ClusterSpec spec;
+    private final NodeDialer dialer;
+    private final RecentUsage usage;
+    private final Supplier<List<PoolClient>> poolClients;
+
+    CrossChecks(
+            RecoveryContext context, LongSupplier nanos, Supplier<List<PoolClient>> poolClients) {
+        this.spec = context.spec();
+        this.dialer = context.dialer();
+        this.usage = new RecentUsage(dialer, spec, nanos);
+        this.poolClients = poolClients;
+    }
+
+    /** Has each of these nodes log in at each other one that is, or may become, the primary. */
+    ReplicationLogins logins(Set<String> answering, String primary) {
+        List<String> nodes = List.copyOf(new TreeSet<>(answering));
+        ReplicationLoginProbe probe = new ReplicationLoginProbe(dialer, spec);
+        return new ReplicationLogins(
+                nodes.stream()
+                        .gather(
+                                Gatherers.mapConcurrent(
+                                        spec.nodes().size(),
+                                        source ->
+                                                probe.from(
+                                                        source, targets(nodes, source, primary))))
+                        .flatMap(List::stream)
+                        .toList());
+    }
+
+    /**
+     * Each source begins with another node, so that they do not all need a WAL sender of one at
+     * once.
+     */
+    private List<String> targets(List<String> nodes, String source, String primary) {
+        List<String> targets = new ArrayList<>(nodes);
+        Collections.rotate(targets, -nodes.indexOf(source));
+        targets.removeIf(
+                node ->
+                        node.equals(source)
+                                || !(node.equals(primary) || spec.nodeOrThrow(node).promotable()));
+        return targets;
+    }
+
+    /**
+     * Compares the standbys with the primary, and checks the pools' logins there.
+     *
+     * @param nodes those that have just answered
+     * @param afresh whether an operation waits for the result, so that nothing cached may be used
+     */
+    Readiness differences(Map<String, NodeProfile> nodes, String primary, boolean afresh) {
+        NodeProfile profile = nodes.get(primary);
+        if (profile == null) {
+            return Readiness.GOOD;
+        }
+        if (afresh) {
+            usage.forget();
+        }
+        return new StandbyComparison(Keeper.PGBATON, spec, AllowedDifferences.of(spec), usage)
+                .of(nodes)
+                .and(new Readiness(refusedClients(primary, profile)));
+    }
+
+    private List<Defect> refusedClients(String primary, NodeProfile profile) {
+        List<PoolClient> clients = poolClients.get();
+        if (clients.isEmpty()) {
+            return List.of();
+        }
+        Login login = Login.look(spec.credentials().control(), ControlSession.DATABASE);
+        try (Session session =
+                dialer.connect(spec.nodeOrThrow(primary).address(), login, PATIENCE)) {
+            return new PoolClientAccess(spec, profile).read(session, PATIENCE, primary, clients);
+        } catch (NodeException e) {
+            LOG.debugf(
+                    "logins of pool clients not checked node=%s cause=%s", primary, e.getMessage());
+            return List.of();
+        }
+    }
+}
