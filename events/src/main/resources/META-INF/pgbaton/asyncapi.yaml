@@ -262,6 +262,11 @@ components:
               ageMillis: 4000
               detail: a detail
             queryWaitMillis: 120000
+            clients:
+              - database: orders
+                user: app
+                address: 10.0.1.21
+                tls: false
     io.pgbaton.topology.changed:
       name: io.pgbaton.topology.changed
       title: TopologyChanged

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     not known
  * @param queryWaitMillis how long the pool lets a client queue before it disconnects it
  *     (PgBouncer's {@code query_wait_timeout}); 0: no limit; null: unknown
+ * @param clients the application's roles that use the pool; null: unknown
  */
 public record PoolObserved(
         String cluster,
@@ -33,10 +34,11 @@ public record PoolObserved(
         @Nullable String detail,
         @Nullable List<String> remarks,
         @Nullable Logins logins,
-        @Nullable Long queryWaitMillis)
+        @Nullable Long queryWaitMillis,
+        @Nullable List<Client> clients)
         implements Event {
 
-    /** Without the pool's limit on queueing. */
+    /** Without the pool's limit on queueing, and without its clients. */
     public PoolObserved(
             String cluster,
             String vantage,
@@ -63,6 +65,7 @@ public record PoolObserved(
                 detail,
                 remarks,
                 logins,
+                null,
                 null);
     }
 
@@ -135,7 +138,8 @@ public record PoolObserved(
                 detail,
                 others,
                 logins,
-                queryWaitMillis);
+                queryWaitMillis,
+                clients);
     }
 
     /** This observation, with how new connections through the pool fare. */
@@ -153,7 +157,8 @@ public record PoolObserved(
                 detail,
                 remarks,
                 tried,
-                queryWaitMillis);
+                queryWaitMillis,
+                clients);
     }
 
     /**
@@ -166,6 +171,16 @@ public record PoolObserved(
      */
     public record Logins(
             ProbeOutcome outcome, boolean ownOnly, long ageMillis, @Nullable String detail) {}
+
+    /**
+     * A role whose sessions the pool carries to one database.
+     *
+     * @param address the pool's own address in its latest server connection for them; null: none
+     *     was seen
+     * @param tls whether that connection was encrypted; null: none was seen
+     */
+    public record Client(
+            String database, String user, @Nullable String address, @Nullable Boolean tls) {}
 
     @Override
     public String subject() {

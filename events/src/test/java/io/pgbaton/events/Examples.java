@@ -46,7 +46,8 @@ final class Examples {
                             "a detail",
                             List.of("bills is disabled"),
                             new PoolObserved.Logins(ProbeOutcome.REJECTED, true, 4000, "a detail"),
-                            120_000L);
+                            120_000L,
+                            List.of(new PoolObserved.Client("orders", "app", "10.0.1.21", false)));
             case TOPOLOGY_CHANGED ->
                     new TopologyChanged(
                             C, 2, "pg2", 2, List.of("pg1", "pg3"), 1, false, T0, "failover");

@@ -41,6 +41,7 @@ final class PoolWatch implements PeriodicTask.Step, AutoCloseable {
                             context.dialer(),
                             target.admin(),
                             context.settings().poolLogin(target.login()),
+                            target.client().user(),
                             target.databases(),
                             target.nodes(),
                             context.settings().timeout(),

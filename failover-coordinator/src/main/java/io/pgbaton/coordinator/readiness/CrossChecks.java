@@ -7,6 +7,7 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.events.PoolObserved;
 import io.pgbaton.operations.readiness.AllowedDifferences;
 import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.Keeper;
@@ -18,17 +19,21 @@ import io.pgbaton.operations.readiness.RecentUsage;
 import io.pgbaton.operations.readiness.ReplicationLoginProbe;
 import io.pgbaton.operations.readiness.ReplicationLogins;
 import io.pgbaton.operations.readiness.StandbyComparison;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /** The readiness checks that involve more than one server. They block, and change nothing. */
 final class CrossChecks {
@@ -39,14 +44,13 @@ final class CrossChecks {
     private final ClusterSpec spec;
     private final NodeDialer dialer;
     private final RecentUsage usage;
-    private final Supplier<List<PoolClient>> poolClients;
+    private final Supplier<List<PoolObserved>> pools;
 
-    CrossChecks(
-            RecoveryContext context, LongSupplier nanos, Supplier<List<PoolClient>> poolClients) {
+    CrossChecks(RecoveryContext context, LongSupplier nanos, Supplier<List<PoolObserved>> pools) {
         this.spec = context.spec();
         this.dialer = context.dialer();
         this.usage = new RecentUsage(dialer, spec, nanos);
-        this.poolClients = poolClients;
+        this.pools = pools;
     }
 
     /** Has each of these nodes log in at each other one that is, or may become, the primary. */
@@ -98,8 +102,38 @@ final class CrossChecks {
                 .and(new Readiness(refusedClients(primary, profile)));
     }
 
+    /** Of the vantages' reports on one role, the one with an address is used. */
+    private List<PoolClient> poolClients() {
+        Map<String, PoolClient> clients = new TreeMap<>();
+        for (PoolObserved seen : pools.get()) {
+            boolean direct = spec.pool(seen.pool()).filter(pool -> pool.via() == null).isPresent();
+            for (PoolObserved.Client client :
+                    Objects.requireNonNullElse(seen.clients(), List.<PoolObserved.Client>of())) {
+                clients.merge(
+                        String.join("\n", seen.pool(), client.database(), client.user()),
+                        new PoolClient(
+                                seen.pool(),
+                                client.database(),
+                                client.user(),
+                                direct ? address(client.address()) : null,
+                                client.tls()),
+                        (one, other) -> one.address() == null ? other : one);
+            }
+        }
+        return List.copyOf(clients.values());
+    }
+
+    /** Null also for a Unix socket. */
+    private static @Nullable InetAddress address(@Nullable String text) {
+        try {
+            return text == null ? null : InetAddress.ofLiteral(text);
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
     private List<Defect> refusedClients(String primary, NodeProfile profile) {
-        List<PoolClient> clients = poolClients.get();
+        List<PoolClient> clients = poolClients();
         if (clients.isEmpty()) {
             return List.of();
         }

@@ -6,11 +6,11 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.events.PoolObserved;
 import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.FitnessReader;
 import io.pgbaton.operations.readiness.NodeFitness;
 import io.pgbaton.operations.readiness.NodeProfile;
-import io.pgbaton.operations.readiness.PoolClient;
 import io.pgbaton.operations.readiness.Readiness;
 import io.pgbaton.operations.readiness.ReplicationLogins;
 import java.time.Duration;
@@ -93,17 +93,17 @@ public final class ReadinessWatch {
         }
     }
 
-    /** For a site whose nodes serve no pool. */
+    /** Without a check of the logins through the pools, for a site that follows. */
     public ReadinessWatch(RecoveryContext context, LongSupplier nanos) {
         this(context, nanos, List::of);
     }
 
     /**
-     * @param poolClients the roles that the pools log in with now
+     * @param pools what the health-monitors have just seen of the pools
      */
     public ReadinessWatch(
-            RecoveryContext context, LongSupplier nanos, Supplier<List<PoolClient>> poolClients) {
-        this.across = new CrossChecks(context, nanos, poolClients);
+            RecoveryContext context, LongSupplier nanos, Supplier<List<PoolObserved>> pools) {
+        this.across = new CrossChecks(context, nanos, pools);
         this.context = context;
         this.nanos = nanos;
         this.reader = new FitnessReader(PATIENCE);

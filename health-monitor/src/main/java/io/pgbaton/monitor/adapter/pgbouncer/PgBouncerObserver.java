@@ -36,6 +36,9 @@ public final class PgBouncerObserver implements PoolObserver {
     /** In seconds: as long as a login may take. */
     private static final int LONG_WAIT = 3;
 
+    /** An open session outlives a change of the password, so the login is repeated this often. */
+    private static final int POLLS_PER_LOGIN = 15;
+
     private final NodeDialer dialer;
     private final NodeAddress admin;
     private final Login login;
@@ -44,12 +47,15 @@ public final class PgBouncerObserver implements PoolObserver {
     private final Duration timeout;
     private final Supplier<Instant> wall;
     private final Addresses addresses = new Addresses();
+    private final ApplicationPools applications;
     private @Nullable Session session;
+    private int polls;
     private @Nullable String version;
 
     /**
      * Does not dial yet.
      *
+     * @param ownRole the role that health-monitors log in with through the pool
      * @param databases those of the cluster
      * @param nodes of the cluster
      * @param timeout for the connect, and for each statement
@@ -58,6 +64,7 @@ public final class PgBouncerObserver implements PoolObserver {
             NodeDialer dialer,
             NodeAddress admin,
             Login login,
+            String ownRole,
             List<String> databases,
             List<Node> nodes,
             Duration timeout,
@@ -69,6 +76,7 @@ public final class PgBouncerObserver implements PoolObserver {
         this.nodes = nodes;
         this.timeout = timeout;
         this.wall = wall;
+        this.applications = new ApplicationPools(databases, ownRole);
     }
 
     @Override
@@ -126,20 +134,28 @@ public final class PgBouncerObserver implements PoolObserver {
                 paused.add(name);
             }
         }
+        Rows servers = console.query("SHOW SERVERS", timeout);
+        Rows pools = console.query("SHOW POOLS", timeout);
+        Instant now = wall.get();
+        boolean keepsServers =
+                paused.isEmpty() && full.isEmpty() && !"0".equals(settings.get("server_lifetime"));
+        applications.polled(pools, servers, keepsServers, now);
+        PoolObserved.Logins logins = paused.isEmpty() ? waiting(pools, full) : null;
         return new PoolObserved(
                 cluster,
                 vantage,
                 admin.node(),
-                wall.get(),
+                now,
                 true,
                 List.copyOf(paused),
                 targets,
-                servers(console),
+                servers(servers),
                 version,
                 null,
                 remarks.isEmpty() ? null : remarks,
-                paused.isEmpty() ? waiting(console, full) : null,
-                queryWaitMillis(settings));
+                logins == null ? applications.refused(now) : logins,
+                queryWaitMillis(settings),
+                applications.clients(now));
     }
 
     /**
@@ -149,9 +165,7 @@ public final class PgBouncerObserver implements PoolObserver {
      * @param full databases for which PgBouncer itself wants no more connections: clients take
      *     turns there, and a health-monitor that waits for one of its own proves nothing
      */
-    private PoolObserved.@Nullable Logins waiting(Session console, Set<String> full)
-            throws NodeException {
-        Rows rows = console.query("SHOW POOLS", timeout);
+    private PoolObserved.@Nullable Logins waiting(Rows rows, Set<String> full) {
         for (int row = 0; row < rows.size(); row++) {
             long seconds = number(rows, row, "maxwait");
             String database = String.valueOf(rows.get(row, "database"));
@@ -200,8 +214,7 @@ public final class PgBouncerObserver implements PoolObserver {
                 || own && addresses.meet(node, admin.host());
     }
 
-    private List<String> servers(Session console) throws NodeException {
-        Rows rows = console.query("SHOW SERVERS", timeout);
+    private List<String> servers(Rows rows) {
         TreeSet<String> addresses = new TreeSet<>();
         for (int row = 0; row < rows.size(); row++) {
             String database = rows.get(row, "database");
@@ -235,6 +248,9 @@ public final class PgBouncerObserver implements PoolObserver {
         Session kept = session;
         if (kept != null && kept.isOpen()) {
             leaveIfEnding();
+            if (++polls % POLLS_PER_LOGIN == 0) {
+                leaveIfRefused();
+            }
             return kept;
         }
         Session fresh = dialer.connect(admin, login, timeout);
@@ -282,6 +298,18 @@ public final class PgBouncerObserver implements PoolObserver {
             dialer.ping(admin, login, timeout);
         } catch (NodeException e) {
             if (e.kind() == NodeException.Kind.REFUSED) {
+                throw e;
+            }
+        }
+    }
+
+    /** A login that only takes long says nothing about the password. */
+    private void leaveIfRefused() throws NodeException {
+        try {
+            dialer.connect(admin, login, timeout).close();
+        } catch (NodeException e) {
+            if (e.kind() == NodeException.Kind.REJECTED
+                    || e.kind() == NodeException.Kind.NOT_DIALLED) {
                 throw e;
             }
         }

@@ -7,6 +7,8 @@ import io.pgbaton.cluster.spec.ClusterSpec.Node;
 import io.pgbaton.cluster.spec.ClusterSpec.Role;
 import io.pgbaton.connect.node.FakeSession;
 import io.pgbaton.connect.node.Login;
+import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.ProbeOutcome;
@@ -15,6 +17,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,15 +118,45 @@ class PgBouncerObserverTest {
         assertThat(observer("10.0.0.21").look("c", "a").queryWaitMillis()).isEqualTo(7500);
     }
 
+    @Test
+    void shouldNoticeThatTheConsoleRefusesNewLogins() {
+        // Given
+        AtomicBoolean changed = new AtomicBoolean();
+        NodeDialer dialer =
+                (address, login, timeout) -> {
+                    if (changed.get()) {
+                        throw new NodeException(
+                                NodeException.Kind.REJECTED, "08P01", "SASL authentication failed");
+                    }
+                    return new Console(0, "*");
+                };
+        PgBouncerObserver observer = observer("10.0.0.21", dialer);
+        assertThat(observer.look("c", "a").reachable()).isTrue();
+
+        // When
+        changed.set(true);
+        List<PoolObserved> polls =
+                Stream.generate(() -> observer.look("c", "a")).limit(16).toList();
+
+        // Then
+        assertThat(polls.getFirst().reachable()).isTrue();
+        assertThat(polls.getLast().detail()).isEqualTo("SASL authentication failed");
+    }
+
     private static PgBouncerObserver observer(String host) {
         return observer(host, new Console(0, "*"));
     }
 
     private static PgBouncerObserver observer(String host, Console console) {
+        return observer(host, (address, login, timeout) -> console);
+    }
+
+    private static PgBouncerObserver observer(String host, NodeDialer dialer) {
         return new PgBouncerObserver(
-                (address, login, timeout) -> console,
+                dialer,
                 new NodeAddress("rw", host, 6432),
                 new Login(new Role("m", Path.of("m")), "pgbouncer", "a test", false),
+                "m",
                 List.of("orders"),
                 List.of(node("pg1", "10.0.0.1"), node("pg2", "db1.example")),
                 Duration.ofSeconds(1),
@@ -164,8 +198,8 @@ class PgBouncerObserverTest {
                 case "SHOW SERVERS" -> rows("database addr port");
                 case "SHOW POOLS" ->
                         rows(
-                                "database user cl_waiting sv_active maxwait sv_idle sv_used sv_tested",
-                                pool + " 0 0 0");
+                                "database user cl_waiting sv_active maxwait sv_idle sv_used sv_tested sv_login",
+                                pool + " 0 0 0 0");
                 default -> rows("version", "PgBouncer");
             };
         }
