@@ -33,6 +33,9 @@ final class ApplicationPools {
 
     private static final int FAILED_LOGINS = 3;
 
+    /** How long after a pool has lost its last server connection its logins are searched for. */
+    private static final Duration SEARCH = Duration.ofMinutes(1);
+
     /** Limits the size of an observation. */
     private static final int MOST = 200;
 
@@ -75,7 +78,7 @@ final class ApplicationPools {
             }
             present.add(name);
             Pool pool = pools.computeIfAbsent(name, _ -> new Pool());
-            boolean served = any(shown, row, "sv_active", "sv_idle", "sv_used", "sv_tested");
+            boolean served = isServed(shown, row);
             if (served) {
                 pool.served = now;
             }
@@ -94,6 +97,28 @@ final class ApplicationPools {
                 pool.tls = !Objects.requireNonNullElse(servers.get(row, "tls"), "").isEmpty();
             }
         }
+    }
+
+    /**
+     * Whether {@code SHOW POOLS} should be asked again at once: a pool has just lost its server
+     * connections, or its logins have been failing, and this answer shows no login. A login that is
+     * refused lasts only milliseconds.
+     */
+    boolean missesLogin(Rows shown, Instant now) {
+        boolean suspect = false;
+        for (int row = 0; row < shown.size() && shown.size() <= MOST; row++) {
+            Pool pool = pools.get(name(shown, row));
+            if (pool == null || isServed(shown, row)) {
+                continue;
+            }
+            if (any(shown, row, "sv_login")) {
+                return false;
+            }
+            suspect |=
+                    !pool.logins.isEmpty()
+                            || (pool.served != null && pool.served.isAfter(now.minus(SEARCH)));
+        }
+        return suspect;
     }
 
     /**
@@ -148,6 +173,10 @@ final class ApplicationPools {
     private static Name name(Rows rows, int row) {
         return new Name(
                 String.valueOf(rows.get(row, "database")), String.valueOf(rows.get(row, "user")));
+    }
+
+    private static boolean isServed(Rows rows, int row) {
+        return any(rows, row, "sv_active", "sv_idle", "sv_used", "sv_tested");
     }
 
     private static boolean any(Rows rows, int row, String... columns) {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,11 @@ public final class PgBouncerObserver implements PoolObserver {
 
     /** An open session outlives a change of the password, so the login is repeated this often. */
     private static final int POLLS_PER_LOGIN = 15;
+
+    /** Together a little longer than the recommended {@code server_login_retry}. */
+    private static final int SAMPLES = 40;
+
+    private static final Duration BETWEEN_SAMPLES = Duration.ofMillis(3);
 
     private final NodeDialer dialer;
     private final NodeAddress admin;
@@ -135,10 +141,14 @@ public final class PgBouncerObserver implements PoolObserver {
             }
         }
         Rows servers = console.query("SHOW SERVERS", timeout);
-        Rows pools = console.query("SHOW POOLS", timeout);
         Instant now = wall.get();
         boolean keepsServers =
                 paused.isEmpty() && full.isEmpty() && !"0".equals(settings.get("server_lifetime"));
+        Rows pools = console.query("SHOW POOLS", timeout);
+        for (int i = 0; keepsServers && i < SAMPLES && applications.missesLogin(pools, now); i++) {
+            LockSupport.parkNanos(BETWEEN_SAMPLES.toNanos());
+            pools = console.query("SHOW POOLS", timeout);
+        }
         applications.polled(pools, servers, keepsServers, now);
         PoolObserved.Logins logins = paused.isEmpty() ? waiting(pools, full) : null;
         return new PoolObserved(

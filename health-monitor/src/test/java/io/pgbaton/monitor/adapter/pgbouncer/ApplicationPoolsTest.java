@@ -65,6 +65,18 @@ class ApplicationPoolsTest {
     }
 
     @Test
+    void shouldSearchForLoginsOnlyForAWhileAfterTheLastServerConnectionEnded() {
+        // Given
+        poll("orders app 1 0");
+
+        // Then
+        assertThat(pools.missesLogin(shown("orders app 1 0"), now)).isFalse();
+        assertThat(pools.missesLogin(shown("orders app 0 0"), now)).isTrue();
+        assertThat(pools.missesLogin(shown("orders app 0 1"), now)).isFalse();
+        assertThat(pools.missesLogin(shown("orders app 0 0"), now.plusSeconds(60))).isFalse();
+    }
+
+    @Test
     void shouldNotCountLoginsWhoseConnectionsPgBouncerClosesItself() {
         // Given
         keepsServers = false;
