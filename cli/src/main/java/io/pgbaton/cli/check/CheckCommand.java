@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +58,14 @@ public final class CheckCommand implements Callable<Integer> {
             hideParamSyntax = true,
             description = "What does not change the exit status.")
     private Set<Accepted> accepted = Set.of();
+
+    @Option(
+            names = "--allow-difference",
+            split = ",",
+            paramLabel = "NAME",
+            description =
+                    "Do not report this difference between the primary and its standbys, such as timezone or archive_mode@db3. Each finding gives its name.")
+    private List<String> allowedDifferences = List.of();
 
     @Option(
             names = "--write",
@@ -124,7 +133,8 @@ public final class CheckCommand implements Callable<Integer> {
         return new ClusterCheck.Request(
                 connection.login(top.external().environment(), password),
                 patroni.access(),
-                top.namedCluster());
+                top.namedCluster(),
+                allowedDifferences);
     }
 
     private int told(ClusterCheck.Seen seen) {

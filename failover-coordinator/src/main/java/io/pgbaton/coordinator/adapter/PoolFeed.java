@@ -26,6 +26,16 @@ public final class PoolFeed {
                 .put(seen.vantage(), new Arrival(seen, System.nanoTime()));
     }
 
+    /** The recent observations of all vantages. */
+    public synchronized List<PoolObserved> fresh() {
+        long oldest = System.nanoTime() - FRESH.toNanos();
+        return byPool.values().stream()
+                .flatMap(vantages -> vantages.values().stream())
+                .filter(arrival -> arrival.nanos() - oldest > 0)
+                .map(Arrival::seen)
+                .toList();
+    }
+
     /** The pools that any vantage has told of lately. */
     public synchronized Map<String, PoolReachability> now() {
         Map<String, PoolReachability> sights = new TreeMap<>();

@@ -20,6 +20,7 @@ import io.pgbaton.coordinator.journal.JournalBook;
 import io.pgbaton.coordinator.orders.Orders;
 import io.pgbaton.coordinator.orders.Restorations;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
+import io.pgbaton.coordinator.readiness.SealDiagnosis;
 import io.pgbaton.coordinator.recovery.Adoption;
 import io.pgbaton.coordinator.recovery.NodeAccess;
 import io.pgbaton.coordinator.recovery.Outcome;
@@ -57,6 +58,8 @@ final class StreamingEngine implements HomeEngine {
     private final Orders orders;
     private final Failovers failovers;
     private final Upkeep upkeep;
+    private final ReadinessWatch readiness;
+    private final SealDiagnosis diagnosis;
     private final OutcomeHandler outcomes;
     private boolean calm;
 
@@ -64,8 +67,10 @@ final class StreamingEngine implements HomeEngine {
             DeciderContext decider, RecoveryContext context, JournalBook book, Lease lease) {
         LongSupplier nanos = System::nanoTime;
         Refusals refusals = new Refusals(context, book);
-        ReadinessWatch readiness =
-                new ReadinessWatch(context.dialling(decider.dialer()), TellingPace.of(nanos));
+        RecoveryContext checking = context.dialling(decider.dialer());
+        this.readiness =
+                new ReadinessWatch(checking, TellingPace.of(nanos), decider.pools()::fresh);
+        this.diagnosis = new SealDiagnosis(checking, nanos);
         this.decider = decider;
         this.context = context;
         this.book = book;
@@ -190,11 +195,11 @@ final class StreamingEngine implements HomeEngine {
     }
 
     private void resume(Round round, Journal open) {
-        ended(
-                round,
+        Outcome outcome =
                 open.kind() == Journal.Kind.SWITCHOVER
                         ? new Switchover(context, book, pauses).resume(open)
-                        : new Recovery(context, book).resume(open));
+                        : new Recovery(context, book).resume(open);
+        ended(round, diagnosis.explained(open, outcome));
         book.open().ifPresent(still -> upkeep.unsealed(still, round.topology()));
     }
 
@@ -239,7 +244,7 @@ final class StreamingEngine implements HomeEngine {
                     topology,
                     evidence,
                     round.following(),
-                    then -> failovers.succession(topology, then));
+                    then -> readiness.qualified(failovers.succession(topology, then)));
         }
     }
 

@@ -11,14 +11,20 @@ import io.pgbaton.coordinator.domain.Since;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.patroni.PatroniFitness;
 import io.pgbaton.operations.patroni.PatroniState;
+import io.pgbaton.operations.readiness.AllowedDifferences;
 import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.Headroom;
 import io.pgbaton.operations.readiness.HeadroomReader;
+import io.pgbaton.operations.readiness.Keeper;
 import io.pgbaton.operations.readiness.KeptWal;
 import io.pgbaton.operations.readiness.KeptWalReader;
+import io.pgbaton.operations.readiness.NodeProfile;
+import io.pgbaton.operations.readiness.ProfileReader;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.RecentUsage;
 import io.pgbaton.operations.readiness.ServerSettings;
 import io.pgbaton.operations.readiness.SettingsReader;
+import io.pgbaton.operations.readiness.StandbyComparison;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +52,7 @@ final class PatroniReadiness {
     private final PatroniApi api;
     private final Since since;
     private final Alert alert;
+    private final RecentUsage usage;
     private volatile List<Defect> servers = List.of();
 
     /**
@@ -54,6 +61,7 @@ final class PatroniReadiness {
     PatroniReadiness(RecoveryContext context, PatroniApi api, LongSupplier nanos) {
         this.context = context;
         this.api = api;
+        this.usage = new RecentUsage(context.dialer(), context.spec(), nanos);
         this.since = new Since(nanos);
         this.alert = Alert.ofCluster(context, "not-ready");
     }
@@ -85,6 +93,8 @@ final class PatroniReadiness {
     /** One that does not answer is told by others. */
     private void ask(PatroniState patroni) {
         Map<String, List<Defect>> found = new TreeMap<>();
+        Map<String, NodeProfile> profiles = new TreeMap<>();
+        ProfileReader reader = new ProfileReader(PATIENCE);
         ClusterSpec spec = context.spec();
         Login login = Login.look(spec.credentials().monitor(), ControlSession.DATABASE);
         for (ClusterSpec.Node node : spec.nodes()) {
@@ -95,6 +105,8 @@ final class PatroniReadiness {
                 found.put(
                         node.name(),
                         Readiness.ofServer(spec, node.name(), settings, wal, headroom));
+                reader.begin(session);
+                profiles.put(node.name(), reader.read(session));
             } catch (NodeException e) {
                 LOG.debugf("not asked node=%s cause=%s", node.name(), e.getMessage());
             }
@@ -103,6 +115,10 @@ final class PatroniReadiness {
         patroni.members().forEach((name, member) -> answers.put(name, api.answers(member.api())));
         List<Defect> all = new ArrayList<>(PatroniFitness.silent(answers));
         found.values().forEach(all::addAll);
+        all.addAll(
+                new StandbyComparison(Keeper.PATRONI, spec, AllowedDifferences.of(spec), usage)
+                        .of(profiles)
+                        .defects());
         servers = List.copyOf(all);
     }
 }

@@ -33,11 +33,14 @@ public final class FollowerRepair {
             Lineage line;
             try (ControlSession primary = primary(rule.primary(), node);
                     Session replication = access.replication(rule.primary())) {
-                if (new LostSlot(access, ofEpoch).keepsApart(primary, node)) {
+                LostSlot slot = new LostSlot(access, ofEpoch);
+                if (slot.keepsApart(primary, node)) {
                     return new NotRepointed(
                             "needs WAL that "
                                     + rule.primary()
-                                    + " has removed (max_slot_wal_keep_size)",
+                                    + " no longer keeps for it ("
+                                    + slot.cause(primary, node)
+                                    + ")",
                             Rejoin.How.RECLONED);
                 }
                 new Arming(access).slots(primary, ofEpoch);

@@ -5,13 +5,14 @@ import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
+import io.pgbaton.connect.node.SlotInvalidation;
 import io.pgbaton.connect.node.Sql;
 
 /**
- * The slot of a standby that was away for longer than its primary keeps WAL
- * (max_slot_wal_keep_size). Without an archive that standby has to be copied anew, which makes the
- * slot anew ({@code pgbaton node prepare}). With one it can still catch up, and gets a slot that
- * holds what it needs then.
+ * The slot of a standby that was away for longer than its primary keeps WAL or slots ({@link
+ * SlotInvalidation}). Without an archive that standby has to be copied anew, which makes the slot
+ * anew ({@code pgbaton node prepare}). With one it can still catch up, and gets a slot that holds
+ * what it needs then.
  */
 record LostSlot(NodeAccess access, DurabilityRule rule) {
 
@@ -34,5 +35,15 @@ record LostSlot(NodeAccess access, DurabilityRule rule) {
         }
         primary.execute("select pg_drop_replication_slot(" + slot + ")");
         return false;
+    }
+
+    /** What invalidated the standby's slot. */
+    String cause(ControlSession primary, String node) throws NodeException {
+        String reason =
+                "select %s from pg_replication_slots s where slot_name = %s"
+                        .formatted(
+                                SlotInvalidation.REASON,
+                                Sql.literal(SlotNames.of(rule.epoch(), node)));
+        return SlotInvalidation.cause(primary.execute(reason).single());
     }
 }

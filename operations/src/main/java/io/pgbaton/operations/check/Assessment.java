@@ -14,18 +14,20 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says what a failover would be like, by what was seen. Pure. */
+/** Says what a failover would be like, by what was seen. Only the comparison may connect. */
 final class Assessment {
 
     private final Lineup lineup;
     private final Lead lead;
     private final Databases databases;
+    private final ServerRules.Comparison comparison;
     private final Notes notes = new Notes();
 
     /** By a standby's name, why it would not take over. */
     private final Map<String, String> hindrances = new HashMap<>();
 
-    Assessment(Lineup lineup, Lead lead, Databases databases) {
+    Assessment(Lineup lineup, Lead lead, Databases databases, ServerRules.Comparison comparison) {
+        this.comparison = comparison;
         this.lineup = lineup;
         this.lead = lead;
         this.databases = databases;
@@ -42,7 +44,7 @@ final class Assessment {
             Function<String, Optional<InetAddress>> resolver,
             Instant now) {
         Missing.note(lineup, lead, named, notes);
-        ServerRules rules = new ServerRules(lineup, lead);
+        ServerRules rules = new ServerRules(lineup, lead, comparison);
         Readiness readiness = rules.judge(resolver, now, notes);
         if (lineup.primaries().size() != 1) {
             String summary = withoutOnePrimary();

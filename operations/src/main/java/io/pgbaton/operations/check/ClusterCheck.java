@@ -27,8 +27,13 @@ public final class ClusterCheck {
      * What is asked for.
      *
      * @param name of the cluster in the draft; null: one is chosen
+     * @param allowedDifferences names of intended differences between the servers
      */
-    public record Request(TypedLogin login, PatroniAccess patroni, @Nullable String name) {}
+    public record Request(
+            TypedLogin login,
+            PatroniAccess patroni,
+            @Nullable String name,
+            List<String> allowedDifferences) {}
 
     /** What came of it. */
     public sealed interface Outcome {}
@@ -70,7 +75,11 @@ public final class ClusterCheck {
         Lineup lineup =
                 Lineup.of(all.with(Positions.read(visits, Lineup.own(all))), lead.members());
         CheckReport report =
-                new Assessment(lineup, lead, databases)
+                new Assessment(
+                                lineup,
+                                lead,
+                                databases,
+                                ServerRules.Comparison.of(visits, request.allowedDifferences()))
                         .report(
                                 named,
                                 host -> new Addresses().within(host, RESOLVER).stream().findFirst(),

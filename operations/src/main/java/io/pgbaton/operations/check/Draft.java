@@ -97,6 +97,17 @@ public record Draft(@Nullable String text, List<String> next) {
             next.add(
                     "Upgrade first: pgbaton leads PostgreSQL %d or later, and this is %d."
                             .formatted(OLDEST, oldest));
+        } else if (lead.scope() == null
+                && lineup.servers().stream()
+                        .anyMatch(
+                                server ->
+                                        server.sight()
+                                                .fitness()
+                                                .settings()
+                                                .version()
+                                                .synchronousCommitFix()
+                                                .isPresent())) {
+            next.add("Update first: pgbaton does not adopt PostgreSQL 17.0 to 17.4.");
         }
         if (lead.scope() != null) {
             next.add("Make the role, and add your pools: docs/patroni.md.");

@@ -1,5 +1,6 @@
 package io.pgbaton.operations.check;
 
+import io.pgbaton.operations.adoption.ServerVersion;
 import io.pgbaton.operations.readiness.Defect;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -196,6 +197,12 @@ final class Loss {
         }
         List<String> but = new ArrayList<>();
         primary.fitness().weak().forEach(whose -> but.add("the last commits of " + whose));
+        ServerVersion version = primary.fitness().settings().version();
+        if (version.synchronousCommitFix().isPresent()) {
+            but.add(
+                    "commits confirmed just after a start of %s (a bug of PostgreSQL %s)"
+                            .formatted(name, version));
+        }
         if (!databases.unlogged().isEmpty()) {
             but.add("all rows of unlogged tables");
         }

@@ -46,16 +46,6 @@ final class ServerRules {
      */
     record Comparison(List<String> allowed, Function<Lineup, DatabaseUsage.Source> usage) {
 
-        /** Nothing is declared, and no database can be read. */
-        static final Comparison PLAIN =
-                new Comparison(
-                        List.of(),
-                        _ ->
-                                (_, _) -> {
-                                    throw new NodeException(
-                                            NodeException.Kind.NOT_DIALLED, null, "no connection");
-                                });
-
         /** Reads the primary's databases with the check's own login, if a difference needs that. */
         static Comparison of(Visits visits, List<String> allowed) {
             return new Comparison(
@@ -77,10 +67,6 @@ final class ServerRules {
             }
             return usage;
         }
-    }
-
-    ServerRules(Lineup lineup, Lead lead) {
-        this(lineup, lead, Comparison.PLAIN);
     }
 
     ServerRules(Lineup lineup, Lead lead, Comparison comparison) {

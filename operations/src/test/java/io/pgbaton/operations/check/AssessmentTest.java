@@ -70,6 +70,21 @@ class AssessmentTest {
     }
 
     @Test
+    void shouldNameTheMinorReleaseThatWeakensSynchronousCommit() {
+        // Given
+        Scene scene = new Scene(3).synchronous("ANY 1 (db2, db3)", 2, 3);
+        scene.db(1).fit.set("server_version_num", "160008");
+
+        // When
+        CheckReport report = scene.report();
+
+        // Then
+        assertThat(report.loss()).isEqualTo(CheckReport.Answer.YES);
+        assertThat(report.summary())
+                .contains("just after a start of 10.0.0.1 (a bug of PostgreSQL 16.8)");
+    }
+
+    @Test
     void shouldSayWhichOfAQuorumHasToBePromoted() {
         assertThat(new Scene(3).synchronous("ANY 1 (db2, db3)", 2, 3).report().summary())
                 .endsWith(

@@ -5,6 +5,7 @@ import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.operations.patroni.PatroniState;
+import io.pgbaton.operations.readiness.DatabaseUsage;
 import io.pgbaton.operations.readiness.Fit;
 import io.pgbaton.operations.readiness.NodeFitness;
 import java.time.Instant;
@@ -116,7 +117,13 @@ final class Scene {
     }
 
     CheckReport report() {
-        return new Assessment(lineup(), lead, Databases.NONE)
+        return new Assessment(
+                        lineup(),
+                        lead,
+                        Databases.NONE,
+                        new ServerRules.Comparison(
+                                List.of(),
+                                _ -> (_, _) -> new DatabaseUsage(Map.of(), Set.of(), Set.of())))
                 .report(List.of(db(1).address()), host -> Optional.empty(), Instant.EPOCH);
     }
 

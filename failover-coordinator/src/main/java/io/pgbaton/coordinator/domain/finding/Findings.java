@@ -84,8 +84,8 @@ public final class Findings {
                                         Finding.critical(
                                                 Kind.POOL_DOWN,
                                                 pool,
-                                                "pool %s %s: its clients cannot connect; start it"
-                                                        .formatted(pool, why))));
+                                                "pool %s %s: %s"
+                                                        .formatted(pool, why, poolRemedy(why)))));
         parts.poolsPaused()
                 .forEach(
                         (pool, databases) ->
@@ -131,6 +131,13 @@ public final class Findings {
                         databases.stream()
                                 .map("RESUME "::concat)
                                 .collect(Collectors.joining(" and ")));
+    }
+
+    /** PgBouncer gives a refused login no SQLSTATE of its own. */
+    private static String poolRemedy(String why) {
+        return why.matches("(?s).*(authentication failed|not allowed|no such user|password).*")
+                ? "pgbaton cannot log in to its console, and may be unable to redirect its clients; compare the pool's credentials in the cluster file with its own settings"
+                : "its clients cannot connect; start it";
     }
 
     private static List<Finding> storeMembers(Parts parts) {
