@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,29 +76,44 @@ final class ConsoleAnswers {
     }
 
     /**
-     * Whether clients of all these queue and none runs a transaction: a pause closes each server as
-     * soon as it is free. In session mode that is when its client leaves, so nobody waits for
-     * those.
+     * Whether all these databases are paused and no transaction runs in them. A pause closes each
+     * server connection as soon as it is released. In session mode that happens only when the
+     * client disconnects, so the switchover does not wait for such connections.
      *
-     * @param databases what {@code SHOW DATABASES} said
-     * @param pools what {@code SHOW POOLS} said after it
+     * <p>A connection is in session mode if its pool is (by the user's, the database's or the
+     * global {@code pool_mode}), or if it is a replication connection, whatever the pool's mode
+     * (PgBouncer 1.23 and later, server.c, connection_pool_mode).
+     *
+     * @param databases the result of {@code SHOW DATABASES}
+     * @param pools the result of {@code SHOW POOLS}, read after it
+     * @param servers the result of {@code SHOW SERVERS}, read last
      */
-    static boolean quiet(List<String> names, Rows databases, Rows pools) {
+    static boolean quiet(List<String> names, Rows databases, Rows pools, Rows servers) {
         Map<String, DatabaseState> found = databases(databases);
+        Set<List<String>> sessionPools =
+                IntStream.range(0, pools.size())
+                        .filter(row -> value(pools, row, "pool_mode").equals("session"))
+                        .mapToObj(row -> pool(pools, row))
+                        .collect(Collectors.toSet());
         return names.stream()
                         .map(found::get)
                         .allMatch(database -> database != null && database.paused())
-                && IntStream.range(0, pools.size())
-                        .filter(row -> names.contains(value(pools, row, "database")))
-                        .filter(row -> !value(pools, row, "pool_mode").equals("session"))
-                        .allMatch(row -> serversOf(pools, row) == 0);
+                && IntStream.range(0, servers.size())
+                        .filter(row -> names.contains(value(servers, row, "database")))
+                        .allMatch(
+                                row ->
+                                        isReplication(servers, row)
+                                                || sessionPools.contains(pool(servers, row)));
     }
 
-    private static int serversOf(Rows pools, int row) {
-        return pools.columns().stream()
-                .filter(column -> column.startsWith("sv_"))
-                .mapToInt(column -> number(value(pools, row, column)))
-                .sum();
+    /** A pool is identified by its database and user. */
+    private static List<String> pool(Rows rows, int row) {
+        return List.of(value(rows, row, "database"), value(rows, row, "user"));
+    }
+
+    private static boolean isReplication(Rows servers, int row) {
+        return servers.columns().contains("replication")
+                && !value(servers, row, "replication").equals("none");
     }
 
     /** Client pointer to the id that {@code KILL_CLIENT} takes; empty before 1.24. */

@@ -134,7 +134,9 @@ public final class PgBouncerConsole implements Console {
         try {
             Session one = session();
             Rows paused = one.query("SHOW DATABASES", STATEMENT);
-            return ConsoleAnswers.quiet(databases, paused, one.query("SHOW POOLS", STATEMENT));
+            Rows pools = one.query("SHOW POOLS", STATEMENT);
+            Rows servers = one.query("SHOW SERVERS", STATEMENT);
+            return ConsoleAnswers.quiet(databases, paused, pools, servers);
         } catch (NodeException e) {
             LOG.debugf("not seen whether transactions run console=%s reason=%s", address, e);
             return false;

@@ -12,6 +12,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConsoleAnswersTest {
 
+    private static final Rows POOLS =
+            new Rows(
+                    List.of("database", "user", "pool_mode"),
+                    List.of(
+                            List.of("orders", "app", "transaction"),
+                            List.of("orders", "reports", "session"),
+                            List.of("stock", "app", "transaction")));
+
     @Test
     void shouldReadTheDatabasesOfPgBouncer1_24() {
         // Given
@@ -42,17 +50,39 @@ class ConsoleAnswersTest {
                                 List.of("orders", "h", "5432", orders),
                                 List.of("stock", "h", "5432", stock),
                                 List.of("other", "h", "5432", "0")));
-        Rows pools =
-                new Rows(
-                        List.of("database", "cl_active", "sv_active", "sv_idle", "pool_mode"),
-                        List.of(
-                                List.of(served, "1", "1", "0", "transaction"),
-                                List.of("orders", "2", "2", "0", "session"),
-                                List.of("stock", "3", "0", "0", "transaction")));
+        Rows servers = new Rows(List.of("database", "user"), List.of(List.of(served, "app")));
+
         // When, Then
-        assertThat(ConsoleAnswers.quiet(List.of("orders", "stock"), databases, pools))
+        assertThat(ConsoleAnswers.quiet(List.of("orders", "stock"), databases, POOLS, servers))
                 .isEqualTo(quiet);
-        assertThat(ConsoleAnswers.quiet(List.of("orders", "missing"), databases, pools)).isFalse();
+        assertThat(ConsoleAnswers.quiet(List.of("orders", "missing"), databases, POOLS, servers))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "app, logical, true",
+        "app, physical, true",
+        "reports, none, true",
+        "app, none, false",
+        "unlisted, none, false"
+    })
+    void shouldNotWaitForConnectionsInSessionMode(String user, String replication, boolean quiet) {
+        // Given
+        Rows databases =
+                new Rows(
+                        List.of("name", "host", "port", "paused"),
+                        List.of(List.of("orders", "h", "5432", "1")));
+        Rows servers =
+                new Rows(
+                        List.of("database", "user", "replication"),
+                        List.of(
+                                List.of("orders", "app", "logical"),
+                                List.of("orders", user, replication)));
+
+        // When, Then
+        assertThat(ConsoleAnswers.quiet(List.of("orders"), databases, POOLS, servers))
+                .isEqualTo(quiet);
     }
 
     @ParameterizedTest
