@@ -16,12 +16,16 @@ final class ReplayBlockers {
 
     private static final Logger LOG = Logger.getLogger(ReplayBlockers.class);
 
-    /** What the startup process waits in then (PostgreSQL, standby.c). */
+    /**
+     * The wait events of the startup process during a recovery conflict (PostgreSQL, standby.c).
+     * {@code BufferPin} is called {@code BufferCleanup} from PostgreSQL 19 on.
+     */
     private static final Set<String> CONFLICTS =
             Set.of(
                     "RecoveryConflictSnapshot",
                     "RecoveryConflictTablespace",
                     "BufferPin",
+                    "BufferCleanup",
                     "relation");
 
     /** Those that hold the lock it waits for, or else an old view of the data. */

@@ -10,6 +10,8 @@ import io.pgbaton.connect.node.Rows;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** I4: a standby, r3, is revoked by the handshake of step 3 and by nothing less. */
 class HandshakeTest {
@@ -140,6 +142,20 @@ class HandshakeTest {
         assertThat(dialer.sentTo("r3")).containsSubsequence(LIFT, ASK, LIFT);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"BufferPin", "BufferCleanup"})
+    void shouldTerminateSessionsThatPinABufferUnderEitherNameOfTheWaitEvent(String event) {
+        // Given
+        says("pause requested", 0, event);
+
+        // When
+        assertNotRevoked();
+
+        // Then
+        assertThat(dialer.sentTo("r3"))
+                .anyMatch(sql -> sql.contains("pg_terminate_backend(client.pid)"));
+    }
+
     private Standby revoke() throws NodeException, NotRevoked {
         return new Revocation(access).with("r3", access.control("r3"));
     }
@@ -149,6 +165,10 @@ class HandshakeTest {
     }
 
     private void says(String pause, int receivers) {
+        says(pause, receivers, "RecoveryWalStream");
+    }
+
+    private void says(String pause, int receivers, String event) {
         dialer.instead(
                 s ->
                         s.is("r3", "as receivers")
@@ -159,7 +179,7 @@ class HandshakeTest {
                                                         "t",
                                                         pause,
                                                         Integer.toString(receivers),
-                                                        "RecoveryWalStream")))
+                                                        event)))
                                 : null);
     }
 }
