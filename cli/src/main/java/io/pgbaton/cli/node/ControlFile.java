@@ -3,6 +3,7 @@ package io.pgbaton.cli.node;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * What {@code pg_controldata} says of a data directory, in English.
@@ -43,6 +44,21 @@ record ControlFile(String system, String state, Map<String, Integer> limits, int
                 Math.max(
                         number(lines, "Latest checkpoint's TimeLineID"),
                         number(lines, "Min recovery ending loc's timeline")));
+    }
+
+    /**
+     * This file with the limits that the next start will use in place of those of the last run.
+     *
+     * @param configured a setting's value in the configuration files; empty if it is unknown
+     */
+    ControlFile configured(UnaryOperator<String> configured) {
+        Map<String, Integer> next = new HashMap<>(limits);
+        next.replaceAll(
+                (name, last) -> {
+                    String value = configured.apply(name);
+                    return value.matches("\\d{1,9}") ? Integer.valueOf(value) : last;
+                });
+        return new ControlFile(system, state, next, timeline);
     }
 
     /**

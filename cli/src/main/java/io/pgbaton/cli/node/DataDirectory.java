@@ -85,7 +85,7 @@ final class DataDirectory {
                             + " is no folder; create it for the user that runs PostgreSQL, or correct"
                             + " --data");
         }
-        if (!Files.exists(data) || halfDone()) {
+        if (!Files.exists(data) || halfDone() || new FirstCopy(data).interrupted()) {
             return;
         }
         try (Stream<Path> files = Files.list(data)) {
@@ -467,12 +467,12 @@ final class DataDirectory {
     /** A setting of {@code postgresql.auto.conf}. */
     record Setting(String name, String value) {}
 
-    private static void write(Path file, byte[] content) throws IOException {
+    static void write(Path file, byte[] content) throws IOException {
         Files.write(file, content);
         sync(file);
     }
 
-    private static void sync(Path path) throws IOException {
+    static void sync(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }

@@ -7,9 +7,11 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.operations.rejoin.Preparation;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * The data of an old primary: what only it has is counted, then they are rewound or replaced.
@@ -61,7 +63,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
         if (!binaries.lets(source, spec)) {
             return Optional.empty();
         }
-        if (!mayReclone) {
+        if (!mayReclone && hasFiles()) {
             throw new Trouble(
                     node
                             + " cannot be rewound from "
@@ -78,6 +80,17 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
         }
         unmark();
         return Optional.of(Rejoin.How.RECLONED);
+    }
+
+    /** Replacing nothing needs no consent; an interrupted run may have left nothing. */
+    private boolean hasFiles() {
+        try (Stream<Path> files = Files.list(work)) {
+            return files.anyMatch(file -> !DataRelocation.beside(file));
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (IOException e) {
+            throw new Trouble("cannot read " + work + ": " + e.getMessage(), e);
+        }
     }
 
     private boolean rewound(ClusterSpec.Node source, ClusterSpec spec) {

@@ -39,7 +39,8 @@ import picocli.CommandLine.Option;
                     + " primary's line. A node that was primary before is rewound (pg_rewind) and follows;"
                     + " while a recovery is under way that does not need it, or etcd does not answer, this"
                     + " waits: it never guesses. One that was killed while it was being promoted is made a"
-                    + " standby again. Run it as the user that owns the data directory, or as root, which"
+                    + " standby again. An empty or missing data directory gets a base backup of the"
+                    + " primary. Run it as the user that owns the data directory, or as root, which"
                     + " becomes that user; for example by systemd's ExecStartPre.",
             "",
             "Exit status: 0 PostgreSQL may be started, 1 it must not be, 3 there are no data and no"
@@ -106,6 +107,7 @@ final class PrepareCommand implements Callable<Integer> {
         }
         directory.requireStopped();
         directory.claim();
+        finishFirstCopy(directory);
         if (directory.halfDone()) {
             tell("goes on where an earlier run stopped");
         }
@@ -114,6 +116,24 @@ final class PrepareCommand implements Callable<Integer> {
         } catch (UnknownEngine e) {
             tell("is left as it is: " + e.getMessage());
             return 0;
+        }
+    }
+
+    private void finishFirstCopy(DataDirectory directory) {
+        FirstCopy copy = new FirstCopy(directory.data());
+        while (copy.interrupted()) {
+            boolean finished =
+                    directory.alone(
+                            this::tell,
+                            () -> {
+                                if (copy.interrupted()) {
+                                    copy.finish();
+                                }
+                                return true;
+                            });
+            if (!finished) {
+                top.external().sleep(POLL_MILLIS);
+            }
         }
     }
 
@@ -323,11 +343,25 @@ final class PrepareCommand implements Callable<Integer> {
                     .check(node, directory.data(), spec.nodeOrThrow(primary), spec);
         }
         tell("becomes a standby of " + primary + " in epoch " + epoch);
+        if (directory.empty()) {
+            return followEmpty(store, directory, follow, spec);
+        }
         if (!plan.sealed(epoch)) {
             return followUnsealed(store, directory, follow, spec);
         }
         if (own == null && Files.exists(directory.data().resolve("global/pg_control"))) {
-            own = new Binaries(bin).readable(directory.data()).orElse(null);
+            Binaries binaries = new Binaries(bin);
+            own =
+                    binaries.readable(directory.data())
+                            .map(
+                                    file ->
+                                            file.configured(
+                                                    name ->
+                                                            SeparateConfiguration.setting(
+                                                                    name,
+                                                                    directory.data(),
+                                                                    binaries)))
+                            .orElse(null);
         }
         directory.takeAway();
         OldPrimaryData old =
@@ -365,6 +399,29 @@ final class PrepareCommand implements Callable<Integer> {
                         false,
                         kept.map(Path::toString).orElse(null)));
         tell(how.label() + "; starts as a standby of " + primary);
+        return true;
+    }
+
+    /**
+     * An empty data directory has nothing to lose, so its base backup needs no {@code --reclone}.
+     *
+     * @return false if the node has to follow another epoch by now
+     */
+    private boolean followEmpty(
+            Store store, DataDirectory directory, Preparation.Follow follow, ClusterSpec spec) {
+        ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
+        Binaries binaries = new Binaries(bin);
+        FirstCopy copy = new FirstCopy(directory.data());
+        tell("has no data; taking a base backup of " + source.name());
+        binaries.renewSlot(SlotNames.of(follow.epoch(), node), source, spec);
+        copy.take(source, spec, binaries);
+        if (still(follow, store, directory).isEmpty()) {
+            copy.discard();
+            return false;
+        }
+        copy.install(settings(spec, follow));
+        record(store, new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, null, now(), false));
+        tell(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
         return true;
     }
 

@@ -48,6 +48,16 @@ final class SeparateConfiguration {
         }
     }
 
+    /** The value that a setting gets at the next start; empty if the files cannot be read. */
+    static String setting(String name, Path data, Binaries binaries) {
+        try {
+            return binaries.setting(
+                    name, data, place(data).orElse(data.resolve("postgresql.conf")));
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
     /** Where the server had it when it ran last. */
     private static Optional<Path> place(Path data) throws IOException {
         Path options = data.resolve("postmaster.opts");

@@ -2,6 +2,7 @@ package io.pgbaton.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ControlFileTest {
@@ -15,6 +16,18 @@ class ControlFileTest {
         // When, Then
         assertThat(own.raisedFor(primary))
                 .containsExactly(new DataDirectory.Setting("max_connections", "300"));
+    }
+
+    @Test
+    void shouldCompareTheLimitsThatTheNextStartWillUse() {
+        // Given
+        Map<String, String> files =
+                Map.of("max_connections", "400", "max_locks_per_transaction", "32");
+        ControlFile own = control(100, 64).configured(name -> files.getOrDefault(name, ""));
+
+        // When, Then
+        assertThat(own.raisedFor(control(300, 64)))
+                .containsExactly(new DataDirectory.Setting("max_locks_per_transaction", "64"));
     }
 
     /** As pg_controldata prints it. */

@@ -1,0 +1,110 @@
+package io.pgbaton.cli.node;
+
+import io.pgbaton.cli.Trouble;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Fills an empty or missing data directory with a base backup. The directory itself is never
+ * renamed: the backup is taken into a subdirectory, configured as a standby there, and then moved
+ * up, {@code PG_VERSION} last, so that no server can start on an incomplete copy.
+ */
+final class FirstCopy {
+
+    private static final String AUTO_CONF = "postgresql.auto.conf";
+    private static final String SIGNAL = "standby.signal";
+
+    private final Path data;
+    private final DataRelocation inPlace;
+    private final Path staging;
+    private boolean created;
+
+    FirstCopy(Path data) {
+        this.data = data;
+        this.inPlace = new DataRelocation(data, true);
+        this.staging = inPlace.of("first-copy");
+    }
+
+    /**
+     * Takes the base backup.
+     *
+     * @throws Trouble if it fails; the data directory is then as it was before
+     */
+    void take(ClusterSpec.Node source, ClusterSpec spec, Binaries binaries) {
+        boolean taken = false;
+        try {
+            if (!Files.exists(data)) {
+                Files.createDirectory(data);
+                created = true;
+            }
+            DataDirectory.delete(staging);
+            taken = binaries.baseBackup(staging, Volumes.NONE, source, spec);
+        } catch (IOException e) {
+            throw failure(e);
+        } finally {
+            if (!taken) {
+                discard();
+            }
+        }
+        if (!taken) {
+            throw new Trouble(
+                    "the base backup of %s failed, and %s is unchanged; correct the error that pg_basebackup reported, and run this again"
+                            .formatted(source.name(), data));
+        }
+    }
+
+    /** Deletes the backup, and the data directory if this run created it. */
+    void discard() {
+        DataDirectory.delete(staging);
+        if (created) {
+            DataDirectory.delete(data);
+        }
+    }
+
+    /**
+     * Makes the backup a standby with these settings, and moves it into place. It keeps the
+     * source's other settings and its promise (I12).
+     */
+    void install(List<DataDirectory.Setting> settings) {
+        try {
+            Path file = staging.resolve(AUTO_CONF);
+            AutoConf source = Files.exists(file) ? AutoConf.read(file) : AutoConf.parse("");
+            AutoConf conf = source.standbyOf(source);
+            settings.forEach(setting -> conf.setText(setting.name(), setting.value()));
+            DataDirectory.write(file, conf.content());
+            DataDirectory.write(staging.resolve(SIGNAL), new byte[0]);
+            DataDirectory.sync(staging);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+        finish();
+    }
+
+    /** Whether an earlier run stopped while it moved a complete backup into place. */
+    boolean interrupted() {
+        return Files.exists(staging.resolve("PG_VERSION"))
+                && !Files.exists(data.resolve("PG_VERSION"))
+                && (Files.exists(staging.resolve(SIGNAL)) || Files.exists(data.resolve(SIGNAL)));
+    }
+
+    /** Moves the configured backup into place, or what is left of it. */
+    void finish() {
+        try {
+            // PostgreSQL refuses the permissions that mkdir gives a directory.
+            if (Files.getOwner(data).equals(Files.getOwner(staging))) {
+                Files.setPosixFilePermissions(data, Files.getPosixFilePermissions(staging));
+            }
+            inPlace.putBack(staging);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private Trouble failure(IOException e) {
+        return new Trouble(
+                "cannot write to " + data + ": " + e + "; run this as the user that owns it", e);
+    }
+}
