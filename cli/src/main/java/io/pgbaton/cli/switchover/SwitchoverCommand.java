@@ -11,6 +11,7 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.operations.measure.Door;
 import io.pgbaton.operations.measure.Limits;
+import io.pgbaton.operations.measure.MeasuredSwitchover;
 import io.pgbaton.operations.measure.Measurement;
 import io.pgbaton.operations.orders.SwitchoverOrders;
 import java.time.Instant;
@@ -53,6 +54,8 @@ public final class SwitchoverCommand extends ClusterCommand {
     @Option(names = "--cancel", description = "Take back what was asked for and has not begun.")
     private boolean cancel;
 
+    @Mixin private final DrainOptions draining = new DrainOptions();
+
     @Mixin private final MeasureOptions measure = new MeasureOptions();
 
     @Mixin private final Author author = new Author();
@@ -71,6 +74,9 @@ public final class SwitchoverCommand extends ClusterCommand {
         if (cancel && (dryRun || at != null || target.node() != null)) {
             throw new WrongUsage(
                     "--cancel takes back what was asked for; leave --to, --at and --dry-run out");
+        }
+        if (draining.drain() != null && cancel) {
+            throw new WrongUsage("--cancel cannot be combined with --drain-timeout or --terminate");
         }
         if (at != null && at.isBefore(now())) {
             throw new WrongUsage(
@@ -117,20 +123,39 @@ public final class SwitchoverCommand extends ClusterCommand {
                         Objects.requireNonNull(limits));
         MeasureOutput output = new MeasureOutput(top(), cluster);
         return OrderlyEnd.around(
-                () -> output.end(measurement.run(author.name(), target.node(), output)),
+                () -> {
+                    MeasuredSwitchover measured =
+                            measurement.run(author.name(), target.node(), draining.drain(), output);
+                    warnIfOptionsWereIgnored(measured.switchover());
+                    return output.end(measured);
+                },
                 measurement::interrupt);
     }
 
     private SwitchoverRequest run(
             SwitchoverOrders switchovers, SwitchoverOutput output, boolean only) {
-        return switchovers.await(
-                switchovers.ask(author.name(), target.node(), null, only),
-                output::progress,
-                top().external()::sleep);
+        SwitchoverRequest ended =
+                switchovers.await(
+                        switchovers.ask(author.name(), target.node(), null, only, draining.drain()),
+                        output::progress,
+                        top().external()::sleep);
+        warnIfOptionsWereIgnored(ended);
+        return ended;
+    }
+
+    /** An older coordinator writes its answer without the fields that it does not know. */
+    private void warnIfOptionsWereIgnored(@Nullable SwitchoverRequest answer) {
+        if (answer != null && answer.drain() == null && draining.drain() != null) {
+            top().err()
+                    .println(
+                            "pgbaton: the failover-coordinator is older than this command, and ignores"
+                                    + " --drain-timeout and --terminate; upgrade the coordinators to use them");
+        }
     }
 
     private int schedule(SwitchoverOrders switchovers, String cluster) {
-        SwitchoverRequest asked = switchovers.ask(author.name(), target.node(), at, false);
+        SwitchoverRequest asked =
+                switchovers.ask(author.name(), target.node(), at, false, draining.drain());
         if (top().json()) {
             top().printJson(asked);
         } else {

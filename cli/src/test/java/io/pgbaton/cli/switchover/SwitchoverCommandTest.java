@@ -19,6 +19,8 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SwitchoverCommandTest {
 
@@ -237,6 +239,67 @@ class SwitchoverCommandTest {
         // Then
         assertThat(exit).isEqualTo(2);
         assertThat(console.err()).contains("is not a time such as");
+    }
+
+    @Test
+    void shouldKeepFollowingARequestThatWaitsLongForTransactions() {
+        // Given: the coordinator waits for four minutes
+        console.whileWaiting =
+                () -> {
+                    SwitchoverRequest now = asked();
+                    boolean over =
+                            console.clock().instant().isAfter(CommandConsole.NOW.plusSeconds(240));
+                    console.store.put(
+                            KEY,
+                            over
+                                    ? now.running(new Epoch(4), GOOD).ended(sealed("pg2"), null)
+                                    : now.waitingForTransactions(GOOD));
+                };
+
+        // When
+        int exit = console.run("switchover", "--drain-timeout", "5m", "--terminate");
+
+        // Then
+        assertThat(exit).isZero();
+        assertThat(console.err()).isEmpty();
+        assertThat(asked().drain()).isEqualTo(new SwitchoverRequest.Drain(300_000, true));
+    }
+
+    @Test
+    void shouldStoreTheDrainOptionsWithAScheduledSwitchover() {
+        // Given
+        decides(request -> request.answered(State.CHECKED, null, GOOD));
+
+        // When
+        int exit = console.run("switchover", "--at", "2026-11-22T02:00:00Z", "--terminate");
+
+        // Then
+        assertThat(exit).isZero();
+        assertThat(asked().notBefore()).isNotNull();
+        assertThat(asked().drain()).isEqualTo(new SwitchoverRequest.Drain(2000, true));
+    }
+
+    @Test
+    void shouldWarnWhenAnOlderCoordinatorDropsTheDrainOptions() {
+        // Given
+        decides(request -> request.draining(null).answered(State.CHECKED, null, GOOD));
+
+        // When
+        console.run("switchover", "--dry-run", "--drain-timeout", "30s");
+
+        // Then
+        assertThat(console.err()).contains("ignores --drain-timeout and --terminate");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--drain-timeout=0", "--drain-timeout=2h", "--terminate --cancel"})
+    void shouldRefuseDrainOptionsThatMakeNoSense(String options) {
+        // When
+        int exit = console.run(("switchover " + options).split(" "));
+
+        // Then
+        assertThat(exit).isEqualTo(2);
+        assertThat(console.err()).contains("--drain-timeout");
     }
 
     private static SwitchoverRequest waiting() {

@@ -3,6 +3,7 @@ package io.pgbaton.cluster.domain;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,12 @@ public record SwitchoverReport(String from, @Nullable String to, List<Check> che
 
     public SwitchoverReport {
         checks = List.copyOf(checks);
+    }
+
+    /** This report with one more check. */
+    public SwitchoverReport with(Check check) {
+        return new SwitchoverReport(
+                from, to, Stream.concat(checks.stream(), Stream.of(check)).toList());
     }
 
     /** The checks that failed. */

@@ -1,5 +1,6 @@
 package io.pgbaton.cluster.domain;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it was refused, rolled back or cancelled; null where there is nothing to say
  * @param report the pre-flight report, once there is one
  * @param because the verdict that the cluster file's policy asks it for; null: a person asked
+ * @param drain how to treat running transactions; null: wait for the coordinator's deadline, and
+ *     terminate none. A coordinator that does not know this field drops it, and does just that
  */
 public record SwitchoverRequest(
         String id,
@@ -30,8 +33,23 @@ public record SwitchoverRequest(
         @Nullable Epoch epoch,
         @Nullable String reason,
         @Nullable SwitchoverReport report,
-        @Nullable String because)
+        @Nullable String because,
+        @Nullable Drain drain)
         implements Order {
+
+    /**
+     * How a switchover treats the transactions that run on the primary.
+     *
+     * @param timeoutMillis how long to wait for them, once before the pools pause and once after
+     * @param terminate whether to terminate the sessions that remain, instead of giving up
+     */
+    public record Drain(long timeoutMillis, boolean terminate) {
+
+        /** The timeout as a duration. */
+        public Duration timeout() {
+            return Duration.ofMillis(timeoutMillis);
+        }
+    }
 
     /** How far it is. */
     public enum State {
@@ -69,7 +87,7 @@ public record SwitchoverRequest(
             boolean dryRun,
             Instant now) {
         return new SwitchoverRequest(
-                id, author, to, notBefore, dryRun, now, State.ASKED, null, null, null, null);
+                id, author, to, notBefore, dryRun, now, State.ASKED, null, null, null, null, null);
     }
 
     /**
@@ -89,7 +107,21 @@ public record SwitchoverRequest(
                 null,
                 null,
                 null,
-                verdict);
+                verdict,
+                null);
+    }
+
+    /** This request with options for running transactions; null: none. */
+    public SwitchoverRequest draining(@Nullable Drain options) {
+        return new SwitchoverRequest(
+                id, author, to, notBefore, dryRun, asked, state, epoch, reason, report, because,
+                options);
+    }
+
+    /** A request that waits for transactions has its report, and can still be cancelled. */
+    @Override
+    public boolean tried() {
+        return !waiting() || report != null;
     }
 
     @Override
@@ -110,7 +142,14 @@ public record SwitchoverRequest(
     @Override
     public boolean expired(Instant now) {
         Instant from = notBefore == null ? asked : notBefore;
-        return state == State.ASKED && now.isAfter(from.plus(EXPIRES));
+        Duration waited = drain == null || report == null ? Duration.ZERO : drain.timeout();
+        return state == State.ASKED && now.isAfter(from.plus(EXPIRES).plus(waited));
+    }
+
+    /** This request after its pre-flight checks, while it waits for transactions to end. */
+    public SwitchoverRequest waitingForTransactions(SwitchoverReport preflight) {
+        check(State.ASKED);
+        return with(State.ASKED, null, null, preflight);
     }
 
     /** This request in the epoch that was begun for it. */
@@ -149,7 +188,8 @@ public record SwitchoverRequest(
             @Nullable String why,
             @Nullable SwitchoverReport preflight) {
         return new SwitchoverRequest(
-                id, author, to, notBefore, dryRun, asked, next, begun, why, preflight, because);
+                id, author, to, notBefore, dryRun, asked, next, begun, why, preflight, because,
+                drain);
     }
 
     private void check(State expected) {

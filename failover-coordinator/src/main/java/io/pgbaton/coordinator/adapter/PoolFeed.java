@@ -56,12 +56,14 @@ public final class PoolFeed {
         if (!seen.reachable()) {
             return new PoolReachability(false, "does not answer: " + seen.detail());
         }
+        Long queryWait = seen.queryWaitMillis();
         return new PoolReachability(
                 true,
                 "answers vantage " + seen.vantage(),
                 seen.remarks() == null ? List.of() : seen.remarks(),
                 seen.paused(),
-                shut(seen));
+                shut(seen),
+                queryWait == null ? null : Duration.ofMillis(queryWait));
     }
 
     private static PoolObserved.@Nullable Logins shut(PoolObserved seen) {

@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.domain;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.PoolObserved;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param remarks what is wrong with its settings
  * @param paused databases whose clients wait
  * @param shut how those fare who want a new connection through it, if not well
+ * @param queryWait how long it lets a client queue; zero: no limit; null: unknown
  */
 public record PoolReachability(
         boolean reachable,
         String detail,
         List<String> remarks,
         List<String> paused,
-        PoolObserved.@Nullable Logins shut) {
+        PoolObserved.@Nullable Logins shut,
+        @Nullable Duration queryWait) {
 
     public PoolReachability {
         remarks = List.copyOf(remarks);
@@ -31,7 +34,7 @@ public record PoolReachability(
     /** One that lets clients in, as far as is known. */
     public PoolReachability(
             boolean reachable, String detail, List<String> remarks, List<String> paused) {
-        this(reachable, detail, remarks, paused, null);
+        this(reachable, detail, remarks, paused, null, null);
     }
 
     /** One that is set as it should be. */

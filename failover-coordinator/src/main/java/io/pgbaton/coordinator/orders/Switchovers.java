@@ -9,23 +9,30 @@ import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.DrainPlan;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.Preflight;
 import io.pgbaton.coordinator.domain.Quorum;
 import io.pgbaton.coordinator.journal.JournalBook;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
+import io.pgbaton.coordinator.recovery.Drain;
 import io.pgbaton.coordinator.recovery.GivenUp;
+import io.pgbaton.coordinator.recovery.NodeAccess;
 import io.pgbaton.coordinator.recovery.Outcome;
 import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.RequestedDrain;
 import io.pgbaton.coordinator.recovery.StorageCheck;
 import io.pgbaton.coordinator.recovery.Switchover;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves requests for a planned switchover: each is checked, then refused or begun, and answered
@@ -42,6 +49,7 @@ final class Switchovers {
     private final PoolPauses pauses;
     private final SwitchoverAnswers answers;
     private final ReadinessWatch readiness;
+    private @Nullable TransactionWait wait;
 
     Switchovers(
             DeciderContext decider,
@@ -84,10 +92,36 @@ final class Switchovers {
             answers.settle(request.get(), topology);
             return Optional.empty();
         }
-        if (!request.get().due(now()) || waitsForALook(request.get(), judgement)) {
+        try {
+            resumeWait(request.get(), topology);
+            if (!request.get().due(now())
+                    || (wait != null && wait.continues())
+                    || waitsForALook(request.get(), judgement)) {
+                return Optional.empty();
+            }
+            return checked(request.get(), topology, judgement, evidence);
+        } catch (NodeException e) {
+            String why = "the primary's transactions cannot be read: " + e.getMessage();
+            answers.refuse(request.get(), topology.epoch(), why, request.get().report());
             return Optional.empty();
         }
-        return checked(request.get(), topology, judgement, evidence);
+    }
+
+    /** Forgets the wait of an earlier request, and takes over the one that a predecessor began. */
+    private void resumeWait(SwitchoverRequest request, Topology topology) throws NodeException {
+        if (wait != null && !wait.isFor(request, topology)) {
+            wait = null;
+        }
+        SwitchoverRequest.Drain options = request.drain();
+        if (wait == null && options != null && request.tried() && !request.expired(now())) {
+            wait = startWait(request, topology, options.timeout());
+        }
+    }
+
+    private TransactionWait startWait(
+            SwitchoverRequest request, Topology topology, Duration timeout) throws NodeException {
+        NodeAccess access = context.access(new Promise(topology.epoch(), book.token()));
+        return new TransactionWait(access, request.id(), topology.primary(), timeout);
     }
 
     /** What the nodes lack is to be of this moment, where there is one to spare. */
@@ -99,8 +133,9 @@ final class Switchovers {
     }
 
     private Optional<Outcome> checked(
-            SwitchoverRequest request, Topology topology, Judgement judgement, Evidence evidence) {
-        if (request.expired(now())) {
+            SwitchoverRequest request, Topology topology, Judgement judgement, Evidence evidence)
+            throws NodeException {
+        if (wait == null && request.expired(now())) {
             answers.refuse(
                     request, topology.epoch(), "nobody decided when its time had come", null);
             return Optional.empty();
@@ -126,17 +161,62 @@ final class Switchovers {
         if (request.because() != null && report.objections().isEmpty()) {
             report = storage(topology, evidence).checked(report);
         }
+        SwitchoverRequest.Drain options = request.drain();
+        DrainPlan plan =
+                options == null
+                        ? null
+                        : DrainPlan.of(
+                                options,
+                                context.timing().switchover(),
+                                context.spec(),
+                                decider.pools().now());
+        if (plan != null) {
+            report = report.with(plan.check());
+        }
         if (answers.checked(request, topology.epoch(), report)) {
             return Optional.empty();
         }
-        LOG.infof(
-                "switchover from=%s to=%s author=%s", report.from(), report.to(), request.author());
         try {
-            return Optional.of(new Switchover(context, book, pauses).begin(request, report));
+            Optional<Drain> drain =
+                    plan == null
+                            ? Optional.of(Drain.usual(context))
+                            : drained(request, report, topology, plan);
+            if (drain.isEmpty()) {
+                return Optional.empty();
+            }
+            LOG.infof(
+                    "switchover from=%s to=%s author=%s",
+                    report.from(), report.to(), request.author());
+            return Optional.of(
+                    new Switchover(context, book, pauses).begin(request, report, drain.get()));
         } catch (GivenUp e) {
             answers.refuse(request, topology.epoch(), String.valueOf(e.getMessage()), report);
             return Optional.empty();
         }
+    }
+
+    /**
+     * Starts or ends the wait of step 1. The pre-flight checks run before it and again after it.
+     *
+     * @return empty while the request waits for transactions
+     */
+    private Optional<Drain> drained(
+            SwitchoverRequest request, SwitchoverReport report, Topology topology, DrainPlan plan)
+            throws NodeException, GivenUp {
+        TransactionWait waiting = wait;
+        if (waiting == null) {
+            waiting = startWait(request, topology, plan.timeout());
+            wait = waiting;
+            if (waiting.continues()) {
+                book.requests().answer(request.waitingForTransactions(report));
+                return Optional.empty();
+            }
+        }
+        Optional<String> blocking = plan.terminate() ? Optional.empty() : waiting.blocking();
+        if (blocking.isPresent()) {
+            throw new GivenUp(blocking.get() + "; " + DrainPlan.ADVICE);
+        }
+        return Optional.of(new RequestedDrain(context, plan, waiting.from()));
     }
 
     /** Of those that answer: one that is down is no part of it. */

@@ -6,6 +6,7 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.PausedPool;
 import io.pgbaton.cluster.store.Replica;
 import io.pgbaton.cluster.store.Store;
+import io.pgbaton.connect.node.NodeException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,6 +37,28 @@ public final class PoolPauses {
         return new Look();
     }
 
+    /** The reason to give up for pools that have not paused. */
+    public static String notPaused(Set<String> pools) {
+        return "pool "
+                + String.join(", ", pools)
+                + " did not pause in time: a transaction in it does not end, or its pool-configurator does not run";
+    }
+
+    /** The same, with the transactions that run on the primary now, if there are any. */
+    public static String notPaused(
+            Set<String> pools, ClientTransactions transactions, String advice) {
+        try {
+            return notPaused(pools)
+                    + transactions
+                            .describe(transactions.now())
+                            .map(running -> "; running: " + running + "; " + advice)
+                            .orElse("");
+        } catch (NodeException e) {
+            return "%s; the running transactions could not be listed (%s); %s"
+                    .formatted(notPaused(pools), e.getMessage(), advice);
+        }
+    }
+
     /** What the pools have said so far. */
     public final class Look implements AutoCloseable {
 
@@ -48,22 +71,24 @@ public final class PoolPauses {
 
         /** Waits for every pool whose clients can queue. */
         public void await(ClusterSpec spec, Epoch epoch, Deadline deadline) throws GivenUp {
+            Set<String> missing = missing(spec, epoch, deadline);
+            if (!missing.isEmpty()) {
+                throw new GivenUp(notPaused(missing));
+            }
+        }
+
+        /** Waits likewise, and returns the pools that have not paused by the deadline. */
+        public Set<String> missing(ClusterSpec spec, Epoch epoch, Deadline deadline)
+                throws GivenUp {
             Set<String> missing =
                     spec.pools().stream()
                             .filter(ClusterSpec.Pool::queues)
                             .map(ClusterSpec.Pool::name)
                             .collect(Collectors.toCollection(TreeSet::new));
-            while (!missing.isEmpty()) {
+            while (true) {
                 missing.removeIf(pool -> epoch.equals(paused(pool)));
-                if (missing.isEmpty()) {
-                    return;
-                }
-                if (deadline.passed()) {
-                    throw new GivenUp(
-                            "pool "
-                                    + String.join(", ", missing)
-                                    + " did not pause in time: a transaction in it does not end, or"
-                                    + " no pool-configurator keeps it");
+                if (missing.isEmpty() || deadline.passed()) {
+                    return missing;
                 }
                 awaitNews(deadline);
             }

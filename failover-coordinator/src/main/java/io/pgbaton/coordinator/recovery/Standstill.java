@@ -3,12 +3,12 @@ package io.pgbaton.coordinator.recovery;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.StandbyNames;
-import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Sql;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Brings a living primary to a standstill, in one locked session (I11), so that another can take
@@ -50,43 +50,36 @@ public final class Standstill implements AutoCloseable {
 
     /** Waits for the transactions that run now; what begins later is short, or is terminated. */
     public void awaitTransactions(Deadline deadline) throws NodeException, GivenUp {
-        ControlSession control = opening.join();
+        Optional<String> blocking = blocking(deadline);
+        if (blocking.isPresent()) {
+            throw new GivenUp(blocking.get());
+        }
+    }
+
+    /** Waits for the transactions that run now, and names those that outlast the deadline. */
+    Optional<String> blocking(Deadline deadline) throws NodeException, GivenUp {
         List<Rows> first =
-                control.execute(
-                        "select pg_is_in_recovery() as standby, clock_timestamp()::text as now",
-                        "select not exists (select"
-                                + clients()
-                                + " and xact_start <= clock_timestamp())");
+                opening.join()
+                        .execute(
+                                "select pg_is_in_recovery() as standby, clock_timestamp()::text as now",
+                                "select not exists (select"
+                                        + clients()
+                                        + " and xact_start <= clock_timestamp())");
         Rows now = first.getFirst();
         if ("t".equals(now.get(0, "standby"))) {
             throw new GivenUp(primary + " is a standby");
         }
-        if (first.getLast().isTrue()) {
-            return;
-        }
-        String running =
-                clients() + " and xact_start <= " + Sql.literal(String.valueOf(now.get(0, "now")));
-        if (!within(deadline, "select not exists (select" + running + ")")) {
-            throw new GivenUp("a transaction does not end: " + longest(control, running));
-        }
+        String begunBy = String.valueOf(now.get(0, "now"));
+        ClientTransactions transactions = transactions();
+        return first.getLast().isTrue() || deadline.poll().until(() -> transactions.ended(begunBy))
+                ? Optional.empty()
+                : Optional.of(transactions.blocking(begunBy));
     }
 
-    private static String longest(ControlSession control, String running) throws NodeException {
-        Rows longest =
-                control.execute(
-                        "select pid, pg_get_userbyid(usesysid) as usename, application_name, state,"
-                                + " round(extract(epoch from clock_timestamp() - xact_start)) as age"
-                                + running
-                                + " order by xact_start limit 1");
-        return longest.isEmpty()
-                ? "it has just ended"
-                : "pid %s, user %s, application '%s', %s for %s s"
-                        .formatted(
-                                longest.get(0, "pid"),
-                                longest.get(0, "usename"),
-                                longest.get(0, "application_name"),
-                                longest.get(0, "state"),
-                                longest.get(0, "age"));
+    /** The clients' transactions, as the locked session sees them. */
+    ClientTransactions transactions() {
+        return new ClientTransactions(
+                sql -> opening.join().execute(sql), ClientTransactions.ownRoles(access.spec()));
     }
 
     /**
@@ -212,12 +205,7 @@ public final class Standstill implements AutoCloseable {
 
     /** Every client but pgbaton itself: monitors look, and write nothing but their heartbeat. */
     private String clients() {
-        ClusterSpec.Credentials ours = access.spec().credentials();
-        return " from "
-                + ServerProcesses.ALL
-                + " where backend_type = 'client backend'"
-                + " and pid <> pg_backend_pid() and usesysid not in "
-                + Sql.roles(List.of(ours.control().user(), ours.monitor().user()));
+        return ClientTransactions.clients(ClientTransactions.ownRoles(access.spec()));
     }
 
     private String names() {

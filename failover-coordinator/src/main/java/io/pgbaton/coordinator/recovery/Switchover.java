@@ -67,6 +67,12 @@ public final class Switchover {
      * @throws GivenUp why it cannot begin: nothing was touched, and nobody had to wait
      */
     public Outcome begin(SwitchoverRequest request, SwitchoverReport preflight) throws GivenUp {
+        return begin(request, preflight, Drain.usual(context));
+    }
+
+    /** The same, with another treatment of running transactions. */
+    public Outcome begin(SwitchoverRequest request, SwitchoverReport preflight, Drain drain)
+            throws GivenUp {
         String to = Objects.requireNonNull(preflight.to(), "a candidate");
         Journal planned =
                 book.succession()
@@ -80,11 +86,12 @@ public final class Switchover {
                 Standstill standstill = new Standstill(access, planned.oldPrimary());
                 ParallelRevocation revocation = new ParallelRevocation()) {
             revocation.open(access, context.nodesWithout(planned.oldPrimary()));
-            awaitCalm(standstill);
+            awaitCalm(standstill, drain);
             Journal preparing = book.succession().begin(planned, request, preflight);
             times.ended("own", null);
             context.tellStarted(preparing, false);
             try {
+                drain.beforePause(standstill);
                 standstill.prepare();
             } catch (NodeException | PromiseForbids e) {
                 return takeBack(preparing, e, standstill, revocation);
@@ -94,14 +101,14 @@ public final class Switchover {
             times.ended("prepare", null);
             Journal revoking = book.write(times.into(preparing).in(RecoveryPhase.REVOKING));
             times.ended("revoking-journaled", null);
-            return handOver(access, revoking, to, look, standstill, revocation);
+            return handOver(access, revoking, to, look, drain, standstill, revocation);
         }
     }
 
     /** A long transaction is found out before anybody has to wait for it. */
-    private void awaitCalm(Standstill standstill) throws GivenUp {
+    private void awaitCalm(Standstill standstill, Drain drain) throws GivenUp {
         try {
-            standstill.awaitTransactions(Deadline.after(context.timing().switchover()));
+            drain.calm(standstill);
         } catch (NodeException | PromiseForbids e) {
             throw new GivenUp(String.valueOf(e.getMessage()));
         }
@@ -148,13 +155,12 @@ public final class Switchover {
             Journal journal,
             String to,
             PoolPauses.Look look,
+            Drain drain,
             Standstill standstill,
             ParallelRevocation revocation) {
-        Deadline deadline = Deadline.after(context.timing().switchover());
         Journal chosen;
         try {
-            look.await(context.spec(), journal.epoch(), deadline);
-            standstill.awaitTransactions(deadline);
+            Deadline deadline = drain.whilePaused(standstill, look, journal.epoch());
             times.ended("pause", null);
             Lsn flushed = standstill.reach(topology().epoch(), to, deadline);
             times.ended("standstill", "at " + flushed);

@@ -16,7 +16,12 @@ class SwitchoverRollbackTest {
         Outcome outcome = fixture.begin();
 
         // Then
-        assertThat(why(outcome)).contains("pool rw did not pause in time");
+        assertThat(why(outcome))
+                .contains(
+                        "pool rw did not pause in time",
+                        "running: pid 42",
+                        "--drain-timeout",
+                        "--terminate");
         fixture.assertTakenBack();
     }
 
@@ -30,7 +35,8 @@ class SwitchoverRollbackTest {
         Outcome outcome = fixture.begin();
 
         // Then
-        assertThat(why(outcome)).contains("does not end: pid 42, user app");
+        assertThat(why(outcome))
+                .contains("does not end: pid 42, user app", "--drain-timeout", "--terminate");
         fixture.assertTakenBack();
     }
 

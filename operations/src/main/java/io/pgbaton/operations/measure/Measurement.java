@@ -88,10 +88,15 @@ public final class Measurement {
      * Does it all.
      *
      * @param to who is to be primary; null: the best of those that could be
+     * @param drain how to treat running transactions; null: as the coordinator does by default
      */
-    public MeasuredSwitchover run(String author, @Nullable String to, Listener listener) {
+    public MeasuredSwitchover run(
+            String author,
+            @Nullable String to,
+            SwitchoverRequest.@Nullable Drain drain,
+            Listener listener) {
         try {
-            measure(author, to, listener);
+            measure(author, to, drain, listener);
         } catch (Unproven | OrderTrouble e) {
             problems.add(e.getMessage() + whatOfTheOrder(e instanceof Unproven));
         } catch (StoreUnavailable e) {
@@ -123,7 +128,11 @@ public final class Measurement {
                 : "";
     }
 
-    private void measure(String author, @Nullable String to, Listener listener) {
+    private void measure(
+            String author,
+            @Nullable String to,
+            SwitchoverRequest.@Nullable Drain drain,
+            Listener listener) {
         if (cluster.store()
                 .get(Key.majorUpgrade(cluster.name()))
                 .filter(order -> !order.value().over())
@@ -143,7 +152,7 @@ public final class Measurement {
         sleep(Duration.ZERO);
         long ordered = System.nanoTime();
         sent = true;
-        request = orders.ask(author, to, null, false);
+        request = orders.ask(author, to, null, false, drain);
         SwitchoverRequest end =
                 orders.await(
                         request,

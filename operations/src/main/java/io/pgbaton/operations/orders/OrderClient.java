@@ -102,6 +102,12 @@ record OrderClient<T extends Order>(
                 patience);
     }
 
+    /** This client, following an order for so much longer. */
+    OrderClient<T> waitingLonger(Duration more) {
+        return new OrderClient<>(
+                store, cluster, clock, key, noun, server, blocks, standing, patience.plus(more));
+    }
+
     /** Tells one order from the next. */
     static String id() {
         return UUID.randomUUID().toString();

@@ -42,14 +42,19 @@ public final class SwitchoverOrders {
      * @param to who is to be primary; null: the best of those that could be
      * @param notBefore when it is to begin; null: at once
      * @param dryRun only report what stands for and against it
+     * @param drain how to treat running transactions; null: as the coordinator does by default
      * @throws OrderTrouble when the cluster file has no such node, or another one is asked for
      */
     public SwitchoverRequest ask(
-            String author, @Nullable String to, @Nullable Instant notBefore, boolean dryRun) {
+            String author,
+            @Nullable String to,
+            @Nullable Instant notBefore,
+            boolean dryRun,
+            SwitchoverRequest.@Nullable Drain drain) {
         DeclaredNodes.require(orders.store(), orders.cluster(), to);
         return orders.ask(
-                SwitchoverRequest.ask(
-                        OrderClient.id(), author, to, notBefore, dryRun, orders.now()));
+                SwitchoverRequest.ask(OrderClient.id(), author, to, notBefore, dryRun, orders.now())
+                        .draining(drain));
     }
 
     /**
@@ -64,16 +69,22 @@ public final class SwitchoverOrders {
             BiConsumer<SwitchoverRequest, Optional<Journal>> progress,
             LongConsumer sleep) {
         Key<Journal> journal = Key.recovery(orders.cluster());
-        return orders.await(
-                asked,
-                request ->
-                        progress.accept(
-                                request,
-                                OrderClient.look(orders.store(), journal).map(Versioned::value)),
-                waiting ->
-                        waiting.answered(
-                                SwitchoverRequest.State.CANCELLED, "nobody decided in time", null),
-                sleep);
+        SwitchoverRequest.Drain drain = asked.drain();
+        Duration draining = drain == null ? Duration.ZERO : drain.timeout().multipliedBy(2);
+        return orders.waitingLonger(draining)
+                .await(
+                        asked,
+                        request ->
+                                progress.accept(
+                                        request,
+                                        OrderClient.look(orders.store(), journal)
+                                                .map(Versioned::value)),
+                        waiting ->
+                                waiting.answered(
+                                        SwitchoverRequest.State.CANCELLED,
+                                        "nobody decided in time",
+                                        null),
+                        sleep);
     }
 
     /**

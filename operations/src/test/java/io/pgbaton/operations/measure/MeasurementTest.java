@@ -217,6 +217,7 @@ class MeasurementTest {
         return measurement.run(
                 "ann",
                 null,
+                null,
                 new Measurement.Listener() {
                     @Override
                     public void writing(String table, String primary) {

@@ -38,7 +38,7 @@ class SwitchoverOrdersTest {
     @Test
     void shouldAskNothingForANodeThatIsNotDeclared() {
         // When, Then
-        assertThatThrownBy(() -> switchovers.ask("ann", "pg3", null, false))
+        assertThatThrownBy(() -> switchovers.ask("ann", "pg3", null, false, null))
                 .isInstanceOf(OrderTrouble.class)
                 .hasMessageStartingWith("pg3 is not in the cluster file of orders");
         assertThat(store.get(KEY)).isEmpty();
@@ -47,7 +47,7 @@ class SwitchoverOrdersTest {
     @Test
     void shouldFollowTheRequestUntilItIsAnswered() {
         // Given
-        SwitchoverRequest asked = switchovers.ask("ann", "pg2", null, true);
+        SwitchoverRequest asked = switchovers.ask("ann", "pg2", null, true, null);
 
         // When
         SwitchoverRequest answered =

@@ -1,0 +1,48 @@
+package io.pgbaton.cli.switchover;
+
+import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.spec.Quantity;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options for transactions that run during a switchover; a mixin. */
+final class DrainOptions {
+
+    private static final Duration DEFAULT = Duration.ofSeconds(2);
+    private static final Duration LONGEST = Duration.ofHours(1);
+
+    @Option(
+            names = "--drain-timeout",
+            paramLabel = "TIME",
+            description =
+                    "Wait this long for running transactions (default: 2s): first while clients keep"
+                            + " working, and again while the pools queue them. The second wait stays below"
+                            + " PgBouncer's query_wait_timeout.")
+    private @Nullable Duration timeout;
+
+    @Option(
+            names = "--terminate",
+            description =
+                    "Terminate the sessions whose transactions outlast the wait, instead of giving up."
+                            + " Their clients get an error.")
+    private boolean terminate;
+
+    /**
+     * Returns what the request is to carry, or null if neither option is given.
+     *
+     * @throws WrongUsage if the timeout is out of range
+     */
+    SwitchoverRequest.@Nullable Drain drain() {
+        if (timeout == null) {
+            return terminate ? new SwitchoverRequest.Drain(DEFAULT.toMillis(), true) : null;
+        }
+        if (timeout.compareTo(DEFAULT) < 0 || timeout.compareTo(LONGEST) > 0) {
+            throw new WrongUsage(
+                    "--drain-timeout must be between %s and %s"
+                            .formatted(Quantity.text(DEFAULT), Quantity.text(LONGEST)));
+        }
+        return new SwitchoverRequest.Drain(timeout.toMillis(), terminate);
+    }
+}

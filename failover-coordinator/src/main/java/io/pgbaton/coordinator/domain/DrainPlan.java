@@ -1,0 +1,99 @@
+package io.pgbaton.coordinator.domain;
+
+import io.pgbaton.cluster.domain.SwitchoverReport;
+import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Quantity;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a switchover with {@code --drain-timeout} or {@code --terminate} treats running transactions.
+ * Pure.
+ *
+ * @param timeout how long it waits before the pools pause
+ * @param pause how long it waits while the pools queue their clients
+ * @param limit why {@code pause} is shorter than the timeout; null if it is not
+ */
+public record DrainPlan(
+        Duration timeout, Duration pause, boolean terminate, @Nullable String limit) {
+
+    /** The advice that follows the list of blocking sessions in a refusal. */
+    public static final String ADVICE =
+            "use pgbaton switchover --drain-timeout TIME to wait longer, or --terminate to terminate such sessions";
+
+    /** Clients still queue after the wait, during the promotion or the rollback. */
+    private static final Duration RESERVE = Duration.ofSeconds(10);
+
+    /**
+     * Limits the pause so that no pool disconnects the clients that it has queued.
+     *
+     * @param usual the pause of a switchover without options, which is always allowed
+     * @param pools by name, what the monitors saw of them lately
+     */
+    public static DrainPlan of(
+            SwitchoverRequest.Drain drain,
+            Duration usual,
+            ClusterSpec spec,
+            Map<String, PoolReachability> pools) {
+        Duration pause = longer(drain.timeout(), usual);
+        String limit = null;
+        for (ClusterSpec.Pool pool : spec.pools()) {
+            PoolReachability seen = pools.get(pool.name());
+            Duration queryWait = seen == null ? null : seen.queryWait();
+            if (!pool.queues() || Duration.ZERO.equals(queryWait)) {
+                continue;
+            }
+            Duration allowed =
+                    queryWait == null
+                            ? usual
+                            : longer(
+                                    usual,
+                                    longer(queryWait.minus(RESERVE), queryWait.dividedBy(2)));
+            if (allowed.compareTo(pause) < 0) {
+                pause = allowed;
+                limit =
+                        "query_wait_timeout of pool %s is %s"
+                                .formatted(
+                                        pool.name(),
+                                        queryWait == null
+                                                ? "not reported by any health-monitor"
+                                                : Quantity.text(queryWait));
+            }
+        }
+        return new DrainPlan(drain.timeout(), pause, drain.terminate(), limit);
+    }
+
+    /** This plan where nothing is waited for before the pools pause. */
+    public DrainPlan onlyWhilePaused() {
+        return new DrainPlan(Duration.ZERO, pause, terminate, limit);
+    }
+
+    /** The line of the pre-flight report. */
+    public SwitchoverReport.Check check() {
+        return new SwitchoverReport.Check(
+                "drain",
+                true,
+                "waits for running transactions %sup to %s with the pools paused%s; then %s"
+                        .formatted(
+                                timeout.isZero()
+                                        ? ""
+                                        : "up to " + Quantity.text(timeout) + ", and ",
+                                Quantity.text(pause),
+                                limit == null ? "" : " (" + limit + ")",
+                                terminate ? "terminates their sessions" : "gives up"));
+    }
+
+    /** What to do about transactions that outlasted the pause. */
+    public String advice() {
+        return limit == null
+                ? ADVICE
+                : "the pause was limited to %s, because %s; %s"
+                        .formatted(Quantity.text(pause), limit, ADVICE);
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) >= 0 ? one : other;
+    }
+}

@@ -1,0 +1,68 @@
+package io.pgbaton.coordinator.orders;
+
+import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Session;
+import io.pgbaton.coordinator.recovery.ClientTransactions;
+import io.pgbaton.coordinator.recovery.Deadline;
+import io.pgbaton.coordinator.recovery.NodeAccess;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Step 1 of a switchover with {@code --drain-timeout} or {@code --terminate}: waits for the
+ * transactions that run on the primary, with one query in each of the decider's rounds. Meanwhile
+ * the decider keeps judging the primary, and the request can be cancelled. A successor starts the
+ * wait again.
+ */
+final class TransactionWait {
+
+    private final NodeAccess access;
+    private final String request;
+    private final String primary;
+    private final Deadline deadline;
+    private final String from;
+
+    TransactionWait(NodeAccess access, String request, String primary, Duration timeout)
+            throws NodeException {
+        this.access = access;
+        this.request = request;
+        this.primary = primary;
+        this.deadline = Deadline.after(timeout);
+        this.from = transactions().now();
+    }
+
+    /** Whether this is the wait of that request on that primary. */
+    boolean isFor(SwitchoverRequest other, Topology topology) {
+        return request.equals(other.id()) && primary.equals(topology.primary());
+    }
+
+    /** When the wait began, by the primary's clock. */
+    String from() {
+        return from;
+    }
+
+    /** Whether a transaction that ran at the start still runs, and there is time left. */
+    boolean continues() throws NodeException {
+        return !deadline.passed() && !transactions().ended(from);
+    }
+
+    /** Names the transactions that have outlasted the wait; empty if there are none. */
+    Optional<String> blocking() throws NodeException {
+        ClientTransactions transactions = transactions();
+        return transactions.ended(from)
+                ? Optional.empty()
+                : Optional.of(transactions.blocking(from));
+    }
+
+    private ClientTransactions transactions() {
+        return new ClientTransactions(
+                sql -> {
+                    try (Session session = access.look(primary)) {
+                        return session.query(sql, access.timing().step());
+                    }
+                },
+                ClientTransactions.ownRoles(access.spec()));
+    }
+}

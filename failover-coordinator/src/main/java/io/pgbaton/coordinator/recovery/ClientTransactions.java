@@ -1,0 +1,135 @@
+package io.pgbaton.coordinator.recovery;
+
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Rows;
+import io.pgbaton.connect.node.Sql;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The transactions that clients have open on a primary. Times are those of the primary's clock, in
+ * its text form.
+ */
+public final class ClientTransactions {
+
+    private static final int LISTED = 5;
+    private static final String SUPERUSERS = "(select oid from pg_roles where rolsuper)";
+
+    /** Runs a statement on the primary. */
+    @FunctionalInterface
+    public interface Query {
+        Rows run(String sql) throws NodeException;
+    }
+
+    private final Query query;
+    private final String clients;
+
+    /**
+     * @param ownRoles pgbaton's roles, whose sessions are no clients
+     */
+    public ClientTransactions(Query query, List<String> ownRoles) {
+        this.query = query;
+        this.clients = clients(ownRoles);
+    }
+
+    /** The roles that pgbaton uses in a streaming cluster. */
+    public static List<String> ownRoles(ClusterSpec spec) {
+        return List.of(spec.credentials().control().user(), spec.credentials().monitor().user());
+    }
+
+    /** The FROM and WHERE clauses that select the clients' sessions. */
+    static String clients(List<String> ownRoles) {
+        return " from "
+                + ServerProcesses.ALL
+                + " where backend_type = 'client backend'"
+                + " and pid <> pg_backend_pid() and usesysid not in "
+                + Sql.roles(ownRoles);
+    }
+
+    /** The primary's time. */
+    public String now() throws NodeException {
+        return ago(Duration.ZERO);
+    }
+
+    String ago(Duration span) throws NodeException {
+        return String.valueOf(
+                query.run(
+                                "select (clock_timestamp() - interval '%s ms')::text"
+                                        .formatted(span.toMillis()))
+                        .single());
+    }
+
+    /** Whether all transactions that had begun by that time have ended. */
+    public boolean ended(String begunBy) throws NodeException {
+        return query.run("select not exists (select" + running(begunBy) + ")").isTrue();
+    }
+
+    /** Names the oldest of the transactions that had begun by that time; empty if none is left. */
+    public Optional<String> describe(String begunBy) throws NodeException {
+        Rows rows =
+                query.run(
+                        "select pid, pg_get_userbyid(usesysid) as usename, application_name, state,"
+                                + " round(extract(epoch from clock_timestamp() - xact_start)) as age"
+                                + running(begunBy)
+                                + " order by xact_start");
+        if (rows.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> sessions = new ArrayList<>();
+        for (int row = 0; row < Math.min(LISTED, rows.size()); row++) {
+            sessions.add(
+                    "pid %s, user %s, application '%s', %s for %s s"
+                            .formatted(
+                                    rows.get(row, "pid"),
+                                    rows.get(row, "usename"),
+                                    rows.get(row, "application_name"),
+                                    rows.get(row, "state"),
+                                    rows.get(row, "age")));
+        }
+        if (rows.size() > LISTED) {
+            sessions.add("and " + (rows.size() - LISTED) + " more");
+        }
+        return Optional.of(String.join("; ", sessions));
+    }
+
+    /** The reason to give up for the transactions that had begun by that time. */
+    public String blocking(String begunBy) throws NodeException {
+        return "a transaction does not end: " + describe(begunBy).orElse("it has just ended");
+    }
+
+    /**
+     * Terminates the sessions of the transactions that had begun by that time, except superusers',
+     * which the control role may not signal. It never cancels: a cancelled wait for a standby is
+     * reported to the client as a successful commit.
+     */
+    void terminate(String begunBy) throws NodeException {
+        query.run(
+                "select count(pg_terminate_backend(pid))"
+                        + running(begunBy)
+                        + " and usesysid not in "
+                        + SUPERUSERS);
+    }
+
+    /** Whether a superuser has one of the transactions that had begun by that time. */
+    boolean ofSuperuser(String begunBy) throws NodeException {
+        return query.run(
+                        "select exists (select"
+                                + running(begunBy)
+                                + " and usesysid in "
+                                + SUPERUSERS
+                                + ")")
+                .isTrue();
+    }
+
+    /** Terminates every client's session, which is the only way to reach a superuser's. */
+    void terminateAll() throws NodeException {
+        query.run("select pgbaton.terminate_clients()");
+    }
+
+    private String running(String begunBy) {
+        return clients + " and xact_start <= " + Sql.literal(begunBy);
+    }
+}
