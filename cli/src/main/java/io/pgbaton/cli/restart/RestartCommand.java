@@ -25,8 +25,11 @@ import picocli.CommandLine.Option;
             "Standbys first, by the cluster file's restart.command, each only while all others are in sync;"
                     + " then a switchover, after which the old primary is restarted. Nodes for which no"
                     + " setting waits (pg_settings.pending_restart) are left alone. It ends where one does"
-                    + " not come back. A setting that a standby must not have lower than its primary, such"
-                    + " as max_connections, cannot be lowered this way.",
+                    + " not come back.",
+            "",
+            "No node is stopped unless all remaining ones pass a check of their configuration files,"
+                    + " preloaded libraries, TLS files and limits. To lower max_connections or a similar"
+                    + " limit the primary must be restarted first; the command then refuses, and prints the steps.",
             "",
             "Exit status: 0 all are back (with --dry-run: shown), 1 not."
         })
@@ -113,7 +116,8 @@ public final class RestartCommand extends ClusterCommand {
                     case CHECKED ->
                             request.stops().isEmpty()
                                     ? "no setting waits for a restart"
-                                    : "these would be restarted, in this order";
+                                    : "these would be restarted, in this order"
+                                            + (answer == null ? "" : "; " + answer);
                     case CANCELLED -> "the rolling restart is ended: " + answer;
                     case REFUSED ->
                             "the rolling restart is refused, nothing was touched: " + answer;

@@ -62,6 +62,12 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
         if (!state.inRecovery()) {
             return Optional.of(node + " is not a standby");
         }
+        if (Boolean.TRUE.equals(state.delayed())
+                && !spec.nodeOrThrow(node).promotable()
+                && !topology.rule().voters().contains(node)) {
+            // After a restart or a role change it streams only once its delay has passed.
+            return Optional.empty();
+        }
         if (!StreamingStandbys.follows(spec, topology, node, state)) {
             return Optional.of(node + " does not stream from " + topology.primary());
         }
@@ -73,6 +79,19 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
             return Optional.of(node + " is behind " + topology.primary());
         }
         return Optional.empty();
+    }
+
+    /**
+     * Why a standby that is never promoted must not be restarted: a pause of replay does not
+     * survive a restart, and may be protecting data. Empty if it may be.
+     */
+    public Optional<String> wouldResume(String node) {
+        return evidence.state(node)
+                .filter(state -> state.replayPaused() && !spec.nodeOrThrow(node).promotable())
+                .map(
+                        state ->
+                                "replay on %1$s is paused, and a restart would resume it; run select pg_wal_replay_resume() there first, or restart PostgreSQL on %1$s yourself"
+                                        .formatted(node));
     }
 
     /** Why a node is not back in sync after its restart for these settings; empty: it is. */

@@ -10,6 +10,8 @@ import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.domain.NextStart;
+import io.pgbaton.coordinator.domain.RestartCheck;
 import io.pgbaton.coordinator.domain.RestartPlan;
 import io.pgbaton.coordinator.domain.Verdict;
 import io.pgbaton.coordinator.journal.JournalBook;
@@ -17,14 +19,19 @@ import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves rolling restarts, a look at each round: standbys one after the other, each only while all
  * others are in sync; then a switchover, after which the old primary is restarted as after any
- * ({@link RejoinRestarts}). What does not come back ends it.
+ * ({@link RejoinRestarts}). What does not come back ends it. At the start, and again before each
+ * node's turn, all remaining nodes must pass the {@link RestartCheck}.
  *
  * <p>How far it is stands in the store before anything is done. A successor goes on with it; the
  * standby whose turn it was is then restarted once more.
@@ -39,14 +46,32 @@ public final class RollingRestarts {
     private final RecoveryContext context;
     private final JournalBook book;
     private final RestartRuns runs = new RestartRuns();
+    private final Supplier<CompletableFuture<Map<String, NextStart>>> reader;
+
+    /** The reading that is under way; dropped in any round that does not ask for it. */
+    private @Nullable CompletableFuture<Map<String, NextStart>> reading;
+
+    private boolean readingWanted;
 
     public RollingRestarts(RecoveryContext context, JournalBook book) {
+        this(context, book, new NextStartReader(context.dialer(), context.spec())::readAll);
+    }
+
+    RollingRestarts(
+            RecoveryContext context,
+            JournalBook book,
+            Supplier<CompletableFuture<Map<String, NextStart>>> reader) {
         this.context = context;
         this.book = book;
+        this.reader = reader;
     }
 
     /** No journal is open, and the primary is not convicted. */
     public void serve(Topology topology, Judgement judgement, Evidence evidence) {
+        if (!readingWanted) {
+            reading = null;
+        }
+        readingWanted = false;
         RestartRequest request = book.requests().restart().orElse(null);
         if (request == null || request.over()) {
             return;
@@ -82,7 +107,55 @@ public final class RollingRestarts {
             end(request, State.REFUSED, bound.get());
             return;
         }
-        book.requests().answer(request.planned(stops));
+        checked(request, stops, plan)
+                .ifPresent(check -> book.requests().answer(planned(request, stops, check)));
+    }
+
+    private static RestartRequest planned(
+            RestartRequest request, List<Stop> stops, RestartCheck check) {
+        RestartRequest planned = request.planned(stops);
+        return !request.dryRun() || check.unchecked().isEmpty()
+                ? planned
+                : planned.ended(
+                        State.CHECKED,
+                        "the libraries and TLS files of %s were not checked; run grants.sql again to allow that"
+                                .formatted(String.join(", ", check.unchecked())));
+    }
+
+    /**
+     * Checks that the remaining nodes would start again, and ends the request if one would not.
+     *
+     * @return the check once it has passed; empty while the nodes are being read, or if it failed
+     */
+    private Optional<RestartCheck> checked(
+            RestartRequest request, List<Stop> stops, RestartPlan plan) {
+        CompletableFuture<Map<String, NextStart>> read = reading == null ? reader.get() : reading;
+        readingWanted = !read.isDone();
+        reading = read;
+        if (readingWanted) {
+            return Optional.empty();
+        }
+        State failed = request.waiting() ? State.REFUSED : State.STOPPED;
+        if (read.isCompletedExceptionally()) {
+            end(
+                    request,
+                    failed,
+                    "cannot check whether the nodes would start again: "
+                            + read.exceptionNow().getMessage());
+            return Optional.empty();
+        }
+        List<String> left =
+                stops.stream().filter(stop -> stop.step() != Step.BACK).map(Stop::node).toList();
+        RestartCheck check = new RestartCheck(plan.spec(), plan.topology(), read.resultNow(), left);
+        Optional<String> objection =
+                check.objection()
+                        .or(
+                                () ->
+                                        left.stream()
+                                                .flatMap(node -> plan.wouldResume(node).stream())
+                                                .findFirst());
+        objection.ifPresent(why -> end(request, failed, why));
+        return objection.isPresent() ? Optional.empty() : Optional.of(check);
     }
 
     private Optional<String> objection(
@@ -124,8 +197,11 @@ public final class RollingRestarts {
         }
         Optional<String> unwell = unwell(judgement, plan);
         if (unwell.isEmpty()) {
-            runs.forget(stop.node());
-            book.requests().answer(request.stepped(Step.RESTARTING, now()));
+            // The primary is checked when its switchover is requested.
+            if (stop.moves() || checked(request, request.stops(), plan).isPresent()) {
+                runs.forget(stop.node());
+                book.requests().answer(request.stepped(Step.RESTARTING, now()));
+            }
         } else if (now().isAfter(lastStep(request).plus(PATIENCE))) {
             end(request, State.STOPPED, unwell.get());
         }
@@ -168,8 +244,17 @@ public final class RollingRestarts {
             waitOrStop(request, stop, "another switchover was asked for by " + last.get().author());
         } else if (!own) {
             String author = request.author() + ", for a restart";
-            book.requests()
-                    .answer(SwitchoverRequest.ask(request.id(), author, null, null, false, now()));
+            checked(request, request.stops(), plan)
+                    .map(
+                            check ->
+                                    SwitchoverRequest.ask(
+                                            request.id(),
+                                            author,
+                                            check.candidate(),
+                                            null,
+                                            false,
+                                            now()))
+                    .ifPresent(book.requests()::answer);
         } else if (!last.get().over()) {
             waitOrStop(request, stop, "the switchover away from " + stop.node() + " does not end");
         } else if (last.get().state() != SwitchoverRequest.State.DONE) {

@@ -13,20 +13,25 @@ import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.decider.DeciderFixture;
+import io.pgbaton.coordinator.domain.NextStarts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RollingRestartsTest {
 
     @TempDir private Path folder;
+    private final NextStarts starts = new NextStarts();
     private DeciderFixture fixture = new DeciderFixture("");
-    private RollingRestarts restarts = new RollingRestarts(fixture.context, fixture.book);
+    private RollingRestarts restarts = restarts();
     private Topology topology = fixture.topology("pg1");
 
     @BeforeEach
@@ -36,7 +41,7 @@ class RollingRestartsTest {
 
     private void open(String more) {
         fixture = new DeciderFixture("  " + more + "\n").whole();
-        restarts = new RollingRestarts(fixture.context, fixture.book);
+        restarts = restarts();
     }
 
     @Test
@@ -211,7 +216,7 @@ class RollingRestartsTest {
 
         // When
         fixture = new DeciderFixture("").whole();
-        restarts = new RollingRestarts(fixture.context, fixture.book);
+        restarts = restarts();
         ask(null, false);
         look(1);
 
@@ -245,6 +250,66 @@ class RollingRestartsTest {
         // Then
         assertThat(request().state()).isEqualTo(State.DONE);
         assertThat(request().answer()).isEqualTo("no setting waits for a restart");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseToStopANodeThatCannotStartAgain(boolean dryRun) {
+        // Given
+        starts.configure("max_connections", "100", "pg1", "pg2", "pg3");
+        ask("pg2", dryRun);
+
+        // When
+        look(3);
+
+        // Then
+        assertThat(request().state()).isEqualTo(State.REFUSED);
+        assertThat(request().answer()).contains("Restart the primary first");
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pg1", "pg2"})
+    void shouldCheckANodeAgainBeforeItsTurn(String node) {
+        // Given
+        ask(node, false);
+        look(1);
+        starts.configure("hot_standby", "off", node);
+
+        // When
+        look(3);
+
+        // Then
+        assertThat(request().state()).isEqualTo(State.STOPPED);
+        assertThat(request().answer()).startsWith(node + " would not come back");
+        assertThat(folder).isEmptyDirectory();
+        assertThat(fixture.book.requests().switchover()).isEmpty();
+    }
+
+    @Test
+    void shouldRefuseWhileANodeCannotBeChecked() {
+        // Given: every connection is refused
+        restarts = new RollingRestarts(fixture.context, fixture.book);
+        ask("pg2", false);
+
+        // When
+        await().until(
+                        () -> {
+                            look(1);
+                            return request().over();
+                        });
+
+        // Then
+        assertThat(request().state()).isEqualTo(State.REFUSED);
+        assertThat(request().answer())
+                .isEqualTo("cannot check whether the nodes would start again: refused");
+    }
+
+    private RollingRestarts restarts() {
+        return new RollingRestarts(
+                fixture.context,
+                fixture.book,
+                () -> CompletableFuture.completedFuture(starts.now()));
     }
 
     private void ask(@Nullable String node, boolean dryRun) {

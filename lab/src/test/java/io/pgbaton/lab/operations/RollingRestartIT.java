@@ -7,15 +7,23 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.cluster.LabAdoption;
+import io.pgbaton.lab.drill.Health;
+import io.pgbaton.lab.host.Commands;
+import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.load.LoadClient;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets.Role;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -60,15 +68,127 @@ class RollingRestartIT {
         assertThat(told).contains("every node is back in sync");
         assertThat(ADOPTED.topology().primary()).isNotEqualTo(before.primary());
         for (PostgresServer node : lab.nodes()) {
-            assertThat(workers(node)).as(node.name()).isEqualTo("5");
+            assertThat(show(node, "autovacuum_max_workers")).as(node.name()).isEqualTo("5");
         }
         assertThat(ADOPTED.topology().rule().voters()).hasSize(2);
     }
 
-    private static String workers(PostgresServer node) throws SQLException {
+    @Test
+    void shouldRefuseToStopANodeThatWouldNotStartAgain() throws IOException {
+        // Given
+        String standby = ADOPTED.topology().rule().voters().first();
+        Path data = lab.run().of(standby).resolve("data");
+        Path settings = data.resolve("postgresql.conf");
+        Path access = data.resolve("pg_hba.conf");
+        String settingsBefore = Files.readString(settings);
+        String accessBefore = Files.readString(access);
+        Optional<Long> pid = lab.pid(standby);
+        try {
+            Files.writeString(
+                    settings,
+                    settingsBefore
+                            + """
+                    shared_preload_libraries = 'auto_explain, "$libdir/pg_stat_statements", nosuch'
+                    work_mem = 'plenty'
+                    ssl = on
+                    ssl_cert_file = 'missing.crt'
+                    ssl_key_file = 'PG_VERSION'
+                    """);
+            Files.writeString(access, accessBefore + "host all all\n");
+
+            // When
+            String refusal = refusal("restart", "--node", standby);
+
+            // Then
+            assertThat(refusal)
+                    .contains(
+                            standby + " would not come back",
+                            "library nosuch is not installed",
+                            "work_mem",
+                            "pg_hba.conf line",
+                            "missing.crt",
+                            "ssl_key_file: PG_VERSION is not")
+                    .doesNotContain("auto_explain", "pg_stat_statements");
+            assertThat(lab.pid(standby)).isEqualTo(pid);
+        } finally {
+            Files.writeString(settings, settingsBefore);
+            Files.writeString(access, accessBefore);
+        }
+    }
+
+    @Test
+    @Tag("long-recovery")
+    void shouldLowerALimitByTheStepsThatTheRefusalNames() throws SQLException {
+        // Given
+        String primary = ADOPTED.topology().primary();
+        setLocks("set max_locks_per_transaction = 32");
+        await().atMost(SOON)
+                .untilAsserted(
+                        () ->
+                                assertThat(refusal("restart", "--dry-run"))
+                                        .contains(
+                                                "lowered from 64 to 32",
+                                                "restart PostgreSQL on " + primary));
+        assertThat(refusal("restart")).contains("nothing was touched");
+
+        // When
+        LabAdoption.cli(lab, "hold", "--reason", "restart of " + primary);
+        Commands.run(lab.restartScript().path().toString(), primary);
+        Health.await(lab);
+        LabAdoption.cli(lab, "release");
+        restartOnceItIsAllowed();
+
+        // Then
+        assertThat(ADOPTED.topology().primary()).isEqualTo(primary);
+        for (PostgresServer node : lab.nodes()) {
+            assertThat(show(node, "max_locks_per_transaction")).as(node.name()).isEqualTo("32");
+        }
+
+        // When: it is raised again
+        setLocks("reset max_locks_per_transaction");
+        await().atMost(SOON)
+                .untilAsserted(
+                        () ->
+                                assertThat(LabAdoption.cli(lab, "restart", "--dry-run"))
+                                        .contains("pg1", "pg2", "pg3"));
+        LabAdoption.cli(lab, "restart");
+
+        // Then
+        for (PostgresServer node : lab.nodes()) {
+            assertThat(show(node, "max_locks_per_transaction")).as(node.name()).isEqualTo("64");
+        }
+    }
+
+    private static void restartOnceItIsAllowed() {
+        await().atMost(SOON)
+                .ignoreException(LabFailure.class)
+                .until(
+                        () ->
+                                LabAdoption.cli(lab, "restart", "--dry-run")
+                                        .contains("in this order"));
+        LabAdoption.cli(lab, "restart");
+    }
+
+    private static void setLocks(String how) {
+        lab.nodes()
+                .forEach(
+                        node ->
+                                node.asSuperuser(
+                                        "alter system " + how + ";\nselect pg_reload_conf();\n"));
+    }
+
+    private static String refusal(String... command) {
+        try {
+            return "not refused: " + LabAdoption.cli(lab, command);
+        } catch (LabFailure e) {
+            return e.advice();
+        }
+    }
+
+    private static String show(PostgresServer node, String setting) throws SQLException {
         try (Connection connection = node.connect(Role.CONTROL, "postgres");
                 Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("show autovacuum_max_workers")) {
+                ResultSet row = statement.executeQuery("show " + setting)) {
             row.next();
             return row.getString(1);
         }

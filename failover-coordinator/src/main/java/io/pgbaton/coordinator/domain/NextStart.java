@@ -1,0 +1,153 @@
+package io.pgbaton.coordinator.domain;
+
+import io.pgbaton.cluster.spec.ClusterSpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a running server would meet at its next start. Pure.
+ *
+ * @param running the values of {@link #SETTINGS} that it runs with
+ * @param configured the values that its configuration files give it at the next start
+ * @param errors what is wrong with its configuration files and the files that they name
+ * @param filesChecked whether its libraries and TLS files could be checked
+ * @param address the address at which it accepted the connection
+ * @param slots the number of its replication slots
+ * @param logicalSlots the number of logical ones among them
+ * @param dataAsOf on a primary, when it started; on a standby, when the last transaction that it
+ *     has replayed was committed, or null if that is unknown. Both are by a primary's clock
+ */
+public record NextStart(
+        Map<String, String> running,
+        Map<String, String> configured,
+        List<String> errors,
+        boolean filesChecked,
+        String address,
+        int slots,
+        int logicalSlots,
+        @Nullable Instant dataAsOf) {
+
+    /** A hot standby needs at least its primary's values (PostgreSQL manual, "Hot Standby"). */
+    static final List<String> LIMITS =
+            List.of(
+                    "max_connections",
+                    "max_worker_processes",
+                    "max_wal_senders",
+                    "max_prepared_transactions",
+                    "max_locks_per_transaction");
+
+    private static final List<String> TARGETS =
+            List.of(
+                    "recovery_target",
+                    "recovery_target_lsn",
+                    "recovery_target_name",
+                    "recovery_target_time",
+                    "recovery_target_xid");
+
+    /** The settings that decide whether a server comes back as a standby. */
+    public static final List<String> SETTINGS =
+            Stream.of(
+                            LIMITS,
+                            TARGETS,
+                            List.of(
+                                    "hot_standby",
+                                    "wal_level",
+                                    "port",
+                                    "listen_addresses",
+                                    "max_replication_slots",
+                                    "superuser_reserved_connections",
+                                    "reserved_connections",
+                                    "shared_preload_libraries"))
+                    .flatMap(List::stream)
+                    .toList();
+
+    private static final Pattern OFF = Pattern.compile("(?i)0|off?|no?|f(a|al|als|alse)?");
+
+    public NextStart {
+        running = Map.copyOf(running);
+        configured = Map.copyOf(configured);
+        errors = List.copyOf(errors);
+    }
+
+    /** Why it would not come back as a standby, whatever the other nodes do; empty if it would. */
+    List<String> problems(ClusterSpec.Node node) {
+        List<String> found = new ArrayList<>(errors);
+        if (OFF.matcher(text("hot_standby")).matches()) {
+            found.add("hot_standby is off, so it would accept no connections as a standby");
+        }
+        String level = text("wal_level").toLowerCase(Locale.ROOT);
+        if (level.equals("minimal")) {
+            found.add("wal_level is minimal, which does not allow replication");
+        } else if (changes("wal_level") && !level.equals("logical") && logicalSlots > 0) {
+            found.add("wal_level is %s, and it has logical replication slots".formatted(level));
+        }
+        TARGETS.stream()
+                .filter(name -> !text(name).isEmpty())
+                .forEach(name -> found.add(name + " is set, so its recovery would stop there"));
+        if (next("max_replication_slots") < slots) {
+            found.add(
+                    "max_replication_slots is %s, and it has %s slots"
+                            .formatted(next("max_replication_slots"), slots));
+        }
+        if (next("superuser_reserved_connections") + next("reserved_connections")
+                >= next("max_connections")) {
+            found.add(
+                    "superuser_reserved_connections plus reserved_connections must be less than max_connections");
+        }
+        if (next("port") != now("port")) {
+            found.add(
+                    "port changes to %s, and the cluster file has %s"
+                            .formatted(next("port"), node.endpoint()));
+        }
+        if (changes("listen_addresses") && !listensAt(node.host())) {
+            found.add(
+                    "listen_addresses changes to '%s', without %s"
+                            .formatted(text("listen_addresses"), node.host()));
+        }
+        return found;
+    }
+
+    private boolean listensAt(String host) {
+        Set<String> reaching = Set.copyOf(List.of("*", "0.0.0.0", "::", host, address));
+        return Arrays.stream(text("listen_addresses").split(","))
+                .map(String::strip)
+                .anyMatch(reaching::contains);
+    }
+
+    /** The value of an integer setting that it runs with. */
+    long now(String name) {
+        return Long.parseLong(running.getOrDefault(name, "0"));
+    }
+
+    /**
+     * The value of an integer setting at the next start. PostgreSQL also reads hexadecimal, octal
+     * and fractional numbers; it reports any other text as an error of the file.
+     */
+    long next(String name) {
+        try {
+            return Long.decode(text(name));
+        } catch (NumberFormatException notAnInteger) {
+            try {
+                return Math.round(Double.parseDouble(text(name)));
+            } catch (NumberFormatException e) {
+                return now(name);
+            }
+        }
+    }
+
+    private boolean changes(String name) {
+        return !text(name).equalsIgnoreCase(running.getOrDefault(name, "").strip());
+    }
+
+    private String text(String name) {
+        return configured.getOrDefault(name, "").strip();
+    }
+}

@@ -1,0 +1,181 @@
+package io.pgbaton.coordinator.domain;
+
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether every node of a rolling restart would start again and follow its primary. Pure.
+ *
+ * @param nodes what each node of the cluster would meet at its next start
+ * @param stops the nodes that are still to be restarted
+ */
+public record RestartCheck(
+        ClusterSpec spec, Topology topology, Map<String, NextStart> nodes, List<String> stops) {
+
+    public RestartCheck {
+        nodes = Map.copyOf(nodes);
+        stops = List.copyOf(stops);
+    }
+
+    /** Why no node may be stopped, and what to do; empty if all of them would come back. */
+    public Optional<String> objection() {
+        List<String> broken = new ArrayList<>();
+        for (String node : stops) {
+            List<String> problems = of(node).problems(spec.nodeOrThrow(node));
+            if (!problems.isEmpty()) {
+                broken.add(node + " would not come back: " + String.join(", ", problems));
+            }
+        }
+        if (!broken.isEmpty()) {
+            return Optional.of(
+                    String.join("; ", broken) + "; correct that, and run pgbaton restart again");
+        }
+        return stops.stream()
+                .flatMap(
+                        node ->
+                                NextStart.LIMITS.stream()
+                                        .flatMap(limit -> tooLow(node, limit).stream()))
+                .findFirst()
+                .or(this::noCandidate);
+    }
+
+    /**
+     * The standby that the switchover has to promote, so that all others can follow it; null if any
+     * will do.
+     */
+    public @Nullable String candidate() {
+        List<String> able = candidates();
+        return able.size() == promotable().size()
+                ? null
+                : able.stream()
+                        .min(CandidateChoice.preference(spec, topology.primary()))
+                        .orElse(null);
+    }
+
+    /** The nodes to be restarted whose libraries and TLS files could not be checked. */
+    public List<String> unchecked() {
+        return stops.stream().filter(node -> !of(node).filesChecked()).toList();
+    }
+
+    /** A standby compares its limits with the last values of its primary that it has replayed. */
+    private Optional<String> tooLow(String node, String limit) {
+        String primary = topology.primary();
+        long next = of(node).next(limit);
+        long needed = of(primary).now(limit);
+        if (node.equals(primary)) {
+            return Optional.empty();
+        }
+        if (next < needed) {
+            return Optional.of(
+                    of(primary).next(limit) <= next
+                            ? primaryFirst(limit)
+                            : "%1$s would not start: its %2$s would be %3$s, and a standby needs at least the %4$s that %5$s runs with; set it to %4$s or more on %1$s, or lower it on all nodes"
+                                    .formatted(node, limit, next, needed, primary));
+        }
+        if (next < of(node).now(limit) && !hasReplayedPrimarysStart(node)) {
+            return Optional.of(
+                    "%1$s may not start with %2$s = %3$s before it has replayed the WAL up to where %4$s started as the primary with that value; wait for its recovery_min_apply_delay to pass, and restart other nodes meanwhile with --node"
+                            .formatted(node, limit, next, primary));
+        }
+        return Optional.empty();
+    }
+
+    private boolean hasReplayedPrimarysStart(String node) {
+        Instant replayed = of(node).dataAsOf();
+        Instant started = of(topology.primary()).dataAsOf();
+        return replayed != null
+                && started != null
+                && replayed.isAfter(started)
+                && replayed.isAfter(topology.since());
+    }
+
+    /** No switchover lowers a limit: the new primary runs with the old value, too. */
+    private String primaryFirst(String limit) {
+        String primary = topology.primary();
+        long old = of(primary).now(limit);
+        String lowered =
+                "%s is lowered from %s to %s, and a standby cannot start with less than its primary runs with"
+                        .formatted(limit, old, of(primary).next(limit));
+        for (String other : NextStart.LIMITS) {
+            if (standbys().anyMatch(node -> of(node).now(other) < of(primary).next(other))) {
+                return "%s; %s is raised, which needs the opposite order. Set %s back to %s on all nodes, run pgbaton restart, and lower it afterwards"
+                        .formatted(lowered, other, limit, old);
+            }
+        }
+        return "%1$s. Restart the primary first, which disconnects its clients: (1) pgbaton hold --reason 'restart of %2$s'; (2) restart PostgreSQL on %2$s; (3) pgbaton release; (4) pgbaton restart"
+                .formatted(lowered, primary);
+    }
+
+    private Optional<String> noCandidate() {
+        String primary = topology.primary();
+        if (!stops.contains(primary) || promotable().isEmpty() || !candidates().isEmpty()) {
+            return Optional.empty();
+        }
+        for (String limit : NextStart.LIMITS) {
+            long next = after(primary, limit);
+            if (next < of(primary).now(limit)
+                    && promotable().stream().allMatch(node -> after(node, limit) > next)) {
+                return Optional.of(primaryFirst(limit));
+            }
+        }
+        return Optional.of(
+                "after the switchover some node could not follow the new primary, because a standby needs at least its primary's values: "
+                        + NextStart.LIMITS.stream()
+                                .filter(this::differs)
+                                .map(this::values)
+                                .collect(Collectors.joining("; "))
+                        + "; set the same value on all nodes, reload them, and run pgbaton restart without --node");
+    }
+
+    private boolean differs(String limit) {
+        return standbys().anyMatch(node -> after(node, limit) != after(topology.primary(), limit));
+    }
+
+    private String values(String limit) {
+        return spec.nodes().stream()
+                .map(node -> after(node.name(), limit) + " on " + node.name())
+                .collect(Collectors.joining(", ", limit + " would be ", ""));
+    }
+
+    private List<String> candidates() {
+        return promotable().stream()
+                .filter(
+                        candidate ->
+                                NextStart.LIMITS.stream()
+                                        .allMatch(limit -> isLowest(candidate, limit)))
+                .toList();
+    }
+
+    private boolean isLowest(String candidate, String limit) {
+        return spec.nodes().stream()
+                .allMatch(node -> after(node.name(), limit) >= after(candidate, limit));
+    }
+
+    /** The value that a node runs with at the end of the rolling restart. */
+    private long after(String node, String limit) {
+        return stops.contains(node) ? of(node).next(limit) : of(node).now(limit);
+    }
+
+    private List<String> promotable() {
+        return standbys().filter(node -> spec.nodeOrThrow(node).promotable()).toList();
+    }
+
+    private Stream<String> standbys() {
+        return spec.nodes().stream()
+                .map(ClusterSpec.Node::name)
+                .filter(node -> !node.equals(topology.primary()));
+    }
+
+    private NextStart of(String node) {
+        return Objects.requireNonNull(nodes.get(node), node);
+    }
+}

@@ -1,0 +1,96 @@
+package io.pgbaton.coordinator.domain;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Builds what the nodes pg1 (the primary), pg2 and pg3 would meet at their next start. */
+public final class NextStarts {
+
+    private static final Map<String, String> USUAL =
+            Map.of(
+                    "max_connections",
+                    "200",
+                    "max_worker_processes",
+                    "8",
+                    "max_wal_senders",
+                    "10",
+                    "max_prepared_transactions",
+                    "5",
+                    "max_locks_per_transaction",
+                    "64",
+                    "max_replication_slots",
+                    "10",
+                    "port",
+                    "5432",
+                    "wal_level",
+                    "logical",
+                    "listen_addresses",
+                    "*",
+                    "superuser_reserved_connections",
+                    "3");
+    private static final Instant STARTED = Instant.parse("2030-01-01T00:00:00Z");
+
+    private final Map<String, NextStart> nodes = new ConcurrentHashMap<>();
+
+    public NextStarts() {
+        for (String node : List.of("pg1", "pg2", "pg3")) {
+            Instant asOf = node.equals("pg1") ? STARTED : STARTED.plusSeconds(1);
+            nodes.put(node, new NextStart(USUAL, USUAL, List.of(), true, "10.1.1.1", 2, 1, asOf));
+        }
+    }
+
+    /** Changes a setting in the files of these nodes. */
+    public NextStarts configure(String name, String value, String... of) {
+        for (String node : of) {
+            nodes.computeIfPresent(
+                    node,
+                    (_, s) -> with(s, s.running(), put(s.configured(), name, value), s.dataAsOf()));
+        }
+        return this;
+    }
+
+    /** Has a node run with its files' values. */
+    NextStarts restarted(String node) {
+        nodes.computeIfPresent(
+                node, (_, s) -> with(s, s.configured(), s.configured(), s.dataAsOf()));
+        return this;
+    }
+
+    /** Has a standby's replay stand before the primary's start. */
+    NextStarts delayed(String node) {
+        nodes.computeIfPresent(
+                node, (_, s) -> with(s, s.running(), s.configured(), STARTED.minusSeconds(1)));
+        return this;
+    }
+
+    public Map<String, NextStart> now() {
+        return Map.copyOf(nodes);
+    }
+
+    private static NextStart with(
+            NextStart s,
+            Map<String, String> running,
+            Map<String, String> configured,
+            @Nullable Instant asOf) {
+        return new NextStart(
+                running,
+                configured,
+                s.errors(),
+                true,
+                s.address(),
+                s.slots(),
+                s.logicalSlots(),
+                asOf);
+    }
+
+    private static Map<String, String> put(
+            Map<String, String> settings, String name, String value) {
+        Map<String, String> changed = new HashMap<>(settings);
+        changed.put(name, value);
+        return changed;
+    }
+}
