@@ -1,5 +1,6 @@
 package io.pgbaton.cli.node;
 
+import io.pgbaton.cluster.domain.Lsn;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,11 @@ import java.util.function.UnaryOperator;
  * @param limits what a standby's settings must not be below, by the settings' names
  * @param timeline the newest that a start goes on with: the latest checkpoint's, or that of the
  *     minimum recovery ending location
+ * @param applied how far WAL may have reached the data files of a standby: the greater of the
+ *     latest checkpoint's location and the minimum recovery ending location
  */
-record ControlFile(String system, String state, Map<String, Integer> limits, int timeline) {
+record ControlFile(
+        String system, String state, Map<String, Integer> limits, int timeline, Lsn applied) {
 
     /** As the file calls them, and the settings. */
     private static final Map<String, String> LIMITS =
@@ -43,7 +47,9 @@ record ControlFile(String system, String state, Map<String, Integer> limits, int
                 limits,
                 Math.max(
                         number(lines, "Latest checkpoint's TimeLineID"),
-                        number(lines, "Min recovery ending loc's timeline")));
+                        number(lines, "Min recovery ending loc's timeline")),
+                location(lines, "Latest checkpoint location")
+                        .max(location(lines, "Minimum recovery ending location")));
     }
 
     /**
@@ -58,7 +64,7 @@ record ControlFile(String system, String state, Map<String, Integer> limits, int
                     String value = configured.apply(name);
                     return value.matches("\\d{1,9}") ? Integer.valueOf(value) : last;
                 });
-        return new ControlFile(system, state, next, timeline);
+        return new ControlFile(system, state, next, timeline, applied);
     }
 
     /**
@@ -74,6 +80,10 @@ record ControlFile(String system, String state, Map<String, Integer> limits, int
                                 new DataDirectory.Setting(
                                         limit.getKey(), limit.getValue().toString()))
                 .toList();
+    }
+
+    private static Lsn location(Map<String, String> lines, String name) {
+        return Lsn.parse(lines.getOrDefault(name, "0/0"));
     }
 
     private static int number(Map<String, String> lines, String name) {

@@ -386,7 +386,7 @@ final class DataDirectory {
         return Promise.parse(autoConf(folder).get(Promise.SETTING));
     }
 
-    private static AutoConf autoConf(Path folder) {
+    static AutoConf autoConf(Path folder) {
         try {
             return AutoConf.read(folder.resolve(AUTO_CONF));
         } catch (NoSuchFileException e) {

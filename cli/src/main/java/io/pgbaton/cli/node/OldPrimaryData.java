@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
@@ -95,11 +96,11 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
 
     private boolean rewound(ClusterSpec.Node source, ClusterSpec spec) {
         Optional<Path> lent = SeparateConfiguration.lend(work, binaries);
-        Optional<SiteSlot> slot = SiteSlot.of(work);
+        List<KeptSlot> slots = KeptSlot.of(work);
         try {
             boolean rewound = binaries.rewind(work, source, spec);
             if (rewound) {
-                slot.ifPresent(SiteSlot::putBack);
+                slots.forEach(KeptSlot::putBack);
             }
             return rewound;
         } finally {

@@ -13,7 +13,7 @@ import io.pgbaton.operations.orders.DeclaredNodes;
 import io.pgbaton.operations.orders.RunByPatroni;
 import io.pgbaton.operations.rejoin.Preparation;
 import io.pgbaton.operations.rejoin.SitePreparation;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +37,7 @@ record PreparationPlan(
     static PreparationPlan at(
             ClusterSnapshot keys,
             String name,
-            Function<ClusterSpec, Preparation.Node> node,
+            BiFunction<ClusterSpec, Preparation.Known, Preparation.Node> node,
             SiteTurn turn) {
         String cluster = keys.cluster();
         ClusterSpec spec =
@@ -52,7 +52,7 @@ record PreparationPlan(
                         value(keys, Key.recovery(cluster)),
                         value(keys, Key.refusal(cluster)),
                         keys.values(Key.epochsPrefix(cluster), EpochRecord.class));
-        Preparation.Node own = node.apply(spec);
+        Preparation.Node own = node.apply(spec, known);
         Preparation usual = Preparation.of(own, known);
         if (spec.sites() == null) {
             return new PreparationPlan(spec, known, usual, null);

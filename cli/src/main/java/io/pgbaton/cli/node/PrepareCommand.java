@@ -197,6 +197,9 @@ final class PrepareCommand implements Callable<Integer> {
                     }
                     if (!directory.empty()) {
                         directory.requireStopped();
+                        if (!cutAtForks(directory, plan.orElseThrow())) {
+                            break;
+                        }
                         tell("starts as it is: " + why);
                         return 0;
                     }
@@ -215,6 +218,24 @@ final class PrepareCommand implements Callable<Integer> {
             }
             top.external().sleep(POLL_MILLIS);
         }
+    }
+
+    private HeldData held(DataDirectory directory) {
+        return new HeldData(node, directory, new Binaries(bin));
+    }
+
+    /** Returns false while another run works on the data. */
+    private boolean cutAtForks(DataDirectory directory, PreparationPlan plan) {
+        HeldData held = held(directory);
+        return plan.known().lost()
+                || LostTail.forks(plan.known(), Epoch.NONE).isEmpty()
+                || !held.mayBeHeld(plan.spec())
+                || directory.alone(
+                        this::tell,
+                        () -> {
+                            held.cutAtForks(plan.known(), this::tell);
+                            return true;
+                        });
     }
 
     /** Its part where the cluster goes back in time. */
@@ -289,12 +310,17 @@ final class PrepareCommand implements Callable<Integer> {
                                             PreparationPlan.at(
                                                     ClusterSnapshot.read(store, top.cluster(store)),
                                                     node,
-                                                    spec ->
+                                                    (spec, known) ->
                                                             new Preparation.Node(
                                                                     node,
                                                                     directory.promise(),
                                                                     directory.standby(),
-                                                                    mayReclone(spec)),
+                                                                    mayReclone(spec)
+                                                                            && (reclone
+                                                                                    || !held(directory)
+                                                                                            .isOnlySuspected(
+                                                                                                    spec,
+                                                                                                    known))),
                                                     site(directory))));
         } catch (StoreUnavailable e) {
             silence = silence(e);

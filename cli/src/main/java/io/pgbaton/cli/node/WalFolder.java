@@ -4,6 +4,7 @@ import io.pgbaton.cluster.domain.Lsn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -52,6 +53,14 @@ record WalFolder(Path path) {
                 .map(WalFolder::name)
                 .filter(name -> name.startsWith(timeline))
                 .reduce(segment, (one, other) -> one.compareTo(other) < 0 ? other : one);
+    }
+
+    /** The segments of a timeline. */
+    List<Path> newestFirst(int timeline) {
+        return segments().stream()
+                .filter(file -> name(file).startsWith("%08X".formatted(timeline)))
+                .sorted(Comparator.reverseOrder())
+                .toList();
     }
 
     private List<Path> segments() {

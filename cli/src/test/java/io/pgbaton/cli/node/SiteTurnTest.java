@@ -58,7 +58,7 @@ class SiteTurnTest {
                             return PreparationPlan.at(
                                     ClusterSnapshot.read(store, "orders"),
                                     "pg1",
-                                    spec ->
+                                    (spec, _) ->
                                             new Preparation.Node(
                                                     "pg1",
                                                     new Promise(Epoch.FIRST, 7),

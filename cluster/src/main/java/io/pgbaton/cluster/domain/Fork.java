@@ -13,6 +13,12 @@ import org.jspecify.annotations.Nullable;
 public record Fork(int timeline, Lsn lsn, @Nullable Lsn replayed) {
 
     /**
+     * The setting in which {@code node prepare} records on a standby that its WAL ends at or before
+     * the forks of all timelines up to this one.
+     */
+    public static final String CHECKED = "pgbaton.wal_checked";
+
+    /**
      * Whether this log still reaches the fork: it is on that timeline and has every whole record. A
      * torn last one may be gone after a restart; what a node wrote itself that was killed in
      * mid-promotion [T10] may have come.

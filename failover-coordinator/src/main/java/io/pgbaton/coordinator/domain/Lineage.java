@@ -30,7 +30,8 @@ public record Lineage(Line shared, @Nullable Line own) {
         return line(log).covers(log);
     }
 
-    private Line line(Position log) {
+    /** The part of the line that this log is compared with. */
+    public Line line(Position log) {
         return own != null && log.history().timeline() == own.history().timeline() ? own : shared;
     }
 

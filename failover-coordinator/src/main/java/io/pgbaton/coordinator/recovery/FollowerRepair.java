@@ -8,6 +8,7 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.domain.Lineage;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,15 @@ public final class FollowerRepair {
 
     /** Null once it is sent there (or was), else what speaks against it. */
     public @Nullable NotRepointed repair(String node) {
+        return repair(node, _ -> {});
+    }
+
+    /**
+     * The same.
+     *
+     * @param ifHeld receives what was found, if the standby's replay is held
+     */
+    public @Nullable NotRepointed repair(String node, Consumer<HeldStandby> ifHeld) {
         DurabilityRule rule = topology.rule();
         DurabilityRule ofEpoch =
                 new DurabilityRule(topology.epoch(), rule.primary(), rule.voters(), rule.n());
@@ -46,7 +56,7 @@ public final class FollowerRepair {
                 new Arming(access).slots(primary, ofEpoch);
                 line = Followers.standing(new Positions(primary, replication));
             }
-            return new Followers(access, ofEpoch, line, Map.of()).revokeAndSend(node);
+            return new Followers(access, ofEpoch, line, Map.of()).revokeAndSend(node, ifHeld);
         } catch (NodeException | NotRevoked | RuntimeException e) {
             return NotRepointed.passing(String.valueOf(e.getMessage()));
         }

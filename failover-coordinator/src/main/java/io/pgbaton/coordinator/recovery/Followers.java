@@ -19,6 +19,7 @@ import java.util.SortedSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,14 +160,15 @@ final class Followers {
 
     /** Begins to do so. */
     Sending send(ParallelRevocation revocation, List<String> nodes, @Nullable String leaveAlone) {
+        SortedMap<String, String> against = new ConcurrentSkipListMap<>(revocation.against());
+        against.keySet().removeAll(revocation.held());
         List<String> missing =
                 nodes.stream()
                         .filter(n -> !revocation.revoked().containsKey(n))
-                        .filter(n -> !revocation.against().containsKey(n))
+                        .filter(n -> !against.containsKey(n))
                         .filter(n -> !n.equals(leaveAlone))
                         .toList();
         SortedSet<String> following = new ConcurrentSkipListSet<>();
-        SortedMap<String, String> against = new ConcurrentSkipListMap<>(revocation.against());
         Result result = new Result(following, against, new ConcurrentSkipListSet<>());
         if (leaveAlone != null
                 && nodes.contains(leaveAlone)
@@ -256,16 +258,43 @@ final class Followers {
      * One standby on its own: left alone where it follows already, else revoked, compared, sent.
      */
     @Nullable NotRepointed revokeAndSend(String node) throws NodeException, NotRevoked {
+        return revokeAndSend(node, _ -> {});
+    }
+
+    /**
+     * The same.
+     *
+     * @param ifHeld receives what was found, if the standby's replay is held
+     */
+    @Nullable NotRepointed revokeAndSend(String node, Consumer<HeldStandby> ifHeld)
+            throws NodeException, NotRevoked {
         try (ControlSession control = access.control(node)) {
             if (!control.execute("select pg_is_in_recovery()").isTrue()) {
                 return NotRepointed.passing("is not a standby");
             }
             if (new Repointing(access).follows(control, rule)) {
-                return null;
+                return ReplayMode.read(control).pausedOrDelayed()
+                        ? sendHeld(control, true, ifHeld)
+                        : null;
             }
-            try (Standby standby = new Revocation(access).with(node, control)) {
+            try (Standby standby = Revocation.sparingHeld(access).with(node, control)) {
                 return send(standby);
+            } catch (ReplayHeld e) {
+                return sendHeld(control, false, ifHeld);
             }
         }
+    }
+
+    private @Nullable NotRepointed sendHeld(
+            ControlSession control, boolean follows, Consumer<HeldStandby> found)
+            throws NodeException {
+        HeldFollower.Result result =
+                new HeldFollower(access, rule, control)
+                        .follow(
+                                this::asFarAs,
+                                follows,
+                                restoreCommands.get(control.address().node()));
+        found.accept(result.standby());
+        return result.objection();
     }
 }

@@ -5,6 +5,7 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.StepGuard;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -27,11 +28,16 @@ import org.jspecify.annotations.Nullable;
  * take its two beginnings first, each standby on a thread of its own that waits in between: {@link
  * #open}, a locked session, which changes nothing; and {@link #prepare}, which promises (I12) and
  * writes what is to be loaded.
+ *
+ * <p>Held standbys are left out, unless the others are not enough (docs/failover.md, "Held
+ * standbys").
  */
 final class ParallelRevocation implements AutoCloseable {
 
     private final Map<String, Standby> revoked = new TreeMap<>();
     private final Map<String, String> against = new TreeMap<>();
+    private final Map<String, Reply.Held> held = new TreeMap<>();
+    private final Set<String> pausedOrDelayed = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<Reply> replies = new LinkedBlockingQueue<>();
     private final CompletableFuture<Boolean> preparing = new CompletableFuture<>();
     private final CompletableFuture<Boolean> revoking = new CompletableFuture<>();
@@ -49,6 +55,8 @@ final class ParallelRevocation implements AutoCloseable {
 
         record Failed(String node, String why) implements Reply {}
 
+        record Held(NodeAccess access, String node, String why) implements Reply {}
+
         record Fatal(RuntimeException cause) implements Reply {}
     }
 
@@ -65,7 +73,7 @@ final class ParallelRevocation implements AutoCloseable {
     void open(NodeAccess access, Collection<String> nodes) {
         for (String node : nodes) {
             if (asked.putIfAbsent(node, new CompletableFuture<>()) == null) {
-                Thread.ofVirtual().name("revoke-" + node).start(() -> deliver(access, node));
+                Thread.ofVirtual().name("revoke-" + node).start(() -> deliver(access, node, true));
             }
         }
     }
@@ -78,7 +86,7 @@ final class ParallelRevocation implements AutoCloseable {
                 .start(
                         () -> {
                             before.run();
-                            deliver(access, node);
+                            deliver(access, node, true);
                         });
     }
 
@@ -105,7 +113,26 @@ final class ParallelRevocation implements AutoCloseable {
     void gather(Duration settle, Predicate<Set<String>> enough) {
         preparing.complete(true);
         revoking.complete(true);
-        int open = asked.size();
+        collect(asked.size(), settle, enough);
+        if (!enough.test(revoked.keySet())) {
+            List<Reply.Held> needed =
+                    held.values().stream()
+                            .filter(one -> one.access().spec().nodeOrThrow(one.node()).promotable())
+                            .toList();
+            for (Reply.Held one : needed) {
+                held.remove(one.node());
+                against.remove(one.node());
+                Thread.ofVirtual()
+                        .name("revoke-" + one.node())
+                        .start(() -> deliver(one.access(), one.node(), false));
+            }
+            collect(needed.size(), settle, enough);
+        }
+        stragglers();
+    }
+
+    private void collect(int expected, Duration settle, Predicate<Set<String>> enough) {
+        int open = expected;
         long settleBy = Long.MAX_VALUE;
         while (open > 0) {
             Reply reply = next(replies, settleBy);
@@ -116,13 +143,16 @@ final class ParallelRevocation implements AutoCloseable {
             switch (reply) {
                 case Reply.Done(Standby standby) -> revoked.put(standby.node(), standby);
                 case Reply.Failed(String node, String why) -> against.put(node, why);
+                case Reply.Held one -> {
+                    held.put(one.node(), one);
+                    against.put(one.node(), one.why());
+                }
                 case Reply.Fatal(RuntimeException cause) -> throw cause;
             }
             if (open > 0 && settleBy == Long.MAX_VALUE && enough.test(revoked.keySet())) {
                 settleBy = System.nanoTime() + settle.toNanos();
             }
         }
-        stragglers();
     }
 
     /** Whoever is late stops at its next step: another session may be at that node by then. */
@@ -140,13 +170,13 @@ final class ParallelRevocation implements AutoCloseable {
         }
     }
 
-    private void deliver(NodeAccess access, String node) {
+    private void deliver(NodeAccess access, String node, boolean spareHeld) {
         // Late steps stop at the settle; one that was delivered in time goes on through arm and
         // repoint.
         AtomicBoolean delivered = new AtomicBoolean();
         NodeAccess wanted = access.whileWanted(() -> delivered.get() || !over);
         try {
-            Standby standby = revoke(wanted, node);
+            Standby standby = revoke(wanted, node, spareHeld);
             ending.lock();
             try {
                 if (over) {
@@ -160,6 +190,8 @@ final class ParallelRevocation implements AutoCloseable {
             }
         } catch (StepGuard.LeadershipLost e) {
             replies.add(new Reply.Fatal(e));
+        } catch (ReplayHeld e) {
+            replies.add(new Reply.Held(access, node, String.valueOf(e.getMessage())));
         } catch (NodeException | NotRevoked | RuntimeException | Error e) {
             // Whatever it was: a reply that never comes would be waited for.
             replies.add(new Reply.Failed(node, String.valueOf(e.getMessage())));
@@ -172,8 +204,9 @@ final class ParallelRevocation implements AutoCloseable {
         Objects.requireNonNull(asked.get(node)).complete(true);
     }
 
-    private Standby revoke(NodeAccess wanted, String node) throws NodeException, NotRevoked {
-        Revocation revocation = new Revocation(wanted);
+    private Standby revoke(NodeAccess wanted, String node, boolean spareHeld)
+            throws NodeException, NotRevoked {
+        Revocation revocation = spareHeld ? Revocation.sparingHeld(wanted) : new Revocation(wanted);
         ControlSession control = wanted.control(node);
         boolean done = false;
         try {
@@ -186,7 +219,9 @@ final class ParallelRevocation implements AutoCloseable {
                 files = revocation.look(control);
             }
             control.raisePromise();
-            revocation.write(control, files);
+            if (revocation.write(control, files)) {
+                pausedOrDelayed.add(node);
+            }
             prepared(node);
             awaitTurn(revoking);
             Standby standby = revocation.written(node, control, files);
@@ -225,6 +260,16 @@ final class ParallelRevocation implements AutoCloseable {
     /** Why the others are not. */
     Map<String, String> against() {
         return against;
+    }
+
+    /** Those of the others that were left out because their replay is held. */
+    Set<String> held() {
+        return held.keySet();
+    }
+
+    /** The prepared standbys whose replay is paused or delayed. */
+    Set<String> pausedOrDelayed() {
+        return Set.copyOf(pausedOrDelayed);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.recovery;
 
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *       receiver alive [T8]: resume, wait until it is gone, pause again;
  *   <li>resume, and let it replay what it has; a stalled LSN is not drained.
  * </ol>
+ *
+ * <p>A standby whose replay waits for its delay, or is paused by an operator, only loses its
+ * upstream, and {@link ReplayHeld} is thrown, unless the caller asks to override that.
  */
 public final class Revocation {
 
@@ -61,6 +66,11 @@ public final class Revocation {
                    pg_last_wal_replay_lsn()::text as replayed
             """;
 
+    private static final Logger LOG = Logger.getLogger(Revocation.class);
+
+    private static final String WOULD_NOT_PAUSE =
+            "its replay would not pause, or its receiver would not end";
+
     private static final Set<String> PARKED =
             Set.of("RecoveryRetrieveRetryInterval", "RecoveryWalStream");
 
@@ -71,9 +81,21 @@ public final class Revocation {
     private static final Duration PARKED_FOR = Duration.ofMillis(30);
 
     private final NodeAccess access;
+    private final boolean spareHeld;
 
+    /** One that revokes a held standby, too: it lifts a pause, and waits for a delay to pass. */
     Revocation(NodeAccess access) {
+        this(access, false);
+    }
+
+    private Revocation(NodeAccess access, boolean spareHeld) {
         this.access = access;
+        this.spareHeld = spareHeld;
+    }
+
+    /** One that throws {@link ReplayHeld} for a held standby. */
+    static Revocation sparingHeld(NodeAccess access) {
+        return new Revocation(access, true);
     }
 
     /**
@@ -93,8 +115,16 @@ public final class Revocation {
      *
      * @param unnamed whether its synchronous_standby_names are nobody's already
      * @param restoreCommand null: none
+     * @param upstream whether it has a primary_conninfo
+     * @param slot its primary_slot_name, or the mark that is stored there
      */
-    record Files(boolean unnamed, @Nullable String restoreCommand) {}
+    record Files(boolean unnamed, @Nullable String restoreCommand, boolean upstream, String slot) {
+
+        /** Whether a pause is an operator's: pgbaton pauses only standbys without an upstream. */
+        boolean pauseIsOperators() {
+            return upstream || slot.equals(SlotNames.KEEP_PAUSE);
+        }
+    }
 
     /** Looks, and changes nothing. */
     Files look(ControlSession control) throws NodeException, NotRevoked {
@@ -102,23 +132,36 @@ public final class Revocation {
             throw new NotRevoked("is not a standby");
         }
         Map<String, String> files =
-                control.fileSettings("synchronous_standby_names", KeptRestoreCommand.SETTING);
+                control.fileSettings(
+                        "synchronous_standby_names",
+                        KeptRestoreCommand.SETTING,
+                        "primary_conninfo",
+                        "primary_slot_name");
         String restore = files.get(KeptRestoreCommand.SETTING);
         return new Files(
                 StandbyNames.NONE.matches(files.get("synchronous_standby_names")),
-                restore == null || restore.isEmpty() ? null : restore);
+                restore == null || restore.isEmpty() ? null : restore,
+                !files.getOrDefault("primary_conninfo", "").isEmpty(),
+                files.getOrDefault("primary_slot_name", ""));
     }
 
     /**
      * Takes away, in the files alone, on a standby that has promised in this session: it goes on as
      * it was until they are loaded.
+     *
+     * @return whether its replay is paused or delayed
      */
-    void write(ControlSession control, Files files) throws NodeException {
+    boolean write(ControlSession control, Files files) throws NodeException {
+        ReplayMode mode = ReplayMode.read(control);
         if (!files.unnamed()) {
             control.set("synchronous_standby_names", StandbyNames.NONE.value());
         }
+        if (mode.paused() && files.upstream()) {
+            control.set("primary_slot_name", SlotNames.KEEP_PAUSE);
+        }
         control.set("primary_conninfo", "");
         KeptRestoreCommand.take(control, files.restoreCommand());
+        return mode.pausedOrDelayed();
     }
 
     /** All the rest, on a standby in whose files it stands. */
@@ -126,10 +169,10 @@ public final class Revocation {
             throws NodeException, NotRevoked {
         control.reload();
         awaitLoaded(node, control);
-        Rows replay = park(control);
+        Rows replay = park(control, files);
         Session replication = access.replication(node);
         try {
-            drain(control, replay);
+            drain(control, files, replay);
             List<Rows> read = control.execute(Positions.END, FACTS);
             Position position = new Positions(control, replication).read(read.getFirst());
             return new Standby(
@@ -153,25 +196,73 @@ public final class Revocation {
 
     /**
      * The pause counts only when it was asked for after the new values were seen: one that stood
-     * before (an operator's, a predecessor's) is lifted first and seen to be left.
+     * before (a predecessor's, or an operator's that is overridden) is lifted first and seen to be
+     * left.
      */
-    private Rows park(ControlSession control) throws NodeException, NotRevoked {
+    private Rows park(ControlSession control, Files files) throws NodeException, NotRevoked {
         Poll poll = Poll.within(access.timing().step());
         Rows now = state(control);
-        if (!"not paused".equals(now.get(0, "pause"))) {
+        boolean paused = !"not paused".equals(now.get(0, "pause"));
+        if (spareHeld
+                && paused
+                && (files.pauseIsOperators() || ReplayMode.read(control).delayed())) {
+            throw held(control, files, files.pauseIsOperators(), true);
+        }
+        if (waitsForDelay(now)) {
+            throw held(control, files, true, false);
+        }
+        if (paused && files.pauseIsOperators()) {
+            LOG.warnf(
+                    "resuming replay that an operator paused, because the node is needed node=%s",
+                    control.address().node());
+        }
+        if (files.slot().equals(SlotNames.KEEP_PAUSE) || (paused && files.upstream())) {
+            // The next pause is ours.
+            control.set("primary_slot_name", "");
+        }
+        if (paused) {
             control.execute("select pg_wal_replay_resume()");
             now = state(control);
         }
-        boolean left = !waitsPaused(now) || poll.until(() -> !waitsPaused(state(control)));
-        boolean revoked =
-                left
-                        && (pausedWithoutReceiver(control, now)
-                                || poll.until(
-                                        () -> pausedWithoutReceiver(control, state(control))));
-        if (!revoked) {
-            throw new NotRevoked("its replay would not pause, or its receiver would not end");
+        if (waitsPaused(now) && !poll.until(() -> !waitsPaused(state(control)))) {
+            throw new NotRevoked(WOULD_NOT_PAUSE);
         }
-        return control.execute("select pg_wal_replay_resume()", REPLAY).getLast();
+        boolean[] delayed = new boolean[1];
+        boolean ended =
+                pausedWithoutReceiver(control, now)
+                        || poll.until(
+                                () -> {
+                                    Rows state = state(control);
+                                    delayed[0] = waitsForDelay(state);
+                                    return delayed[0] || pausedWithoutReceiver(control, state);
+                                });
+        if (!ended) {
+            throw new NotRevoked(WOULD_NOT_PAUSE);
+        }
+        Rows replay = control.execute("select pg_wal_replay_resume()", REPLAY).getLast();
+        if (delayed[0]) {
+            throw held(control, files, true, false);
+        }
+        return replay;
+    }
+
+    private boolean waitsForDelay(Rows state) {
+        return spareHeld && ReplayMode.DELAY.equals(state.get(0, "waits"));
+    }
+
+    /**
+     * Ends the revocation of a held standby.
+     *
+     * @param mark whether pgbaton has no pause on it, so that any pause is an operator's
+     */
+    private static ReplayHeld held(
+            ControlSession control, Files files, boolean mark, boolean paused)
+            throws NodeException {
+        boolean marked = SlotNames.KEEP_PAUSE.equals(control.fileSetting("primary_slot_name"));
+        if (mark && !marked && !files.slot().equals(SlotNames.PAST_FORK)) {
+            control.set("primary_slot_name", SlotNames.KEEP_PAUSE);
+        }
+        return new ReplayHeld(paused);
     }
 
     /** Asks for the pause where it is not asked for yet; true once the handshake is complete. */
@@ -210,12 +301,14 @@ public final class Revocation {
     /**
      * Most have replayed it by now; a reload, which each process of the node reads, is for others.
      */
-    private void drain(ControlSession control, Rows replay) throws NodeException, NotRevoked {
+    private void drain(ControlSession control, Files files, Rows replay)
+            throws NodeException, NotRevoked {
         if (hasReplayedAll(replay)) {
             return;
         }
         Poll poll = Poll.within(access.timing().drain());
         long[] parkedSince = new long[1];
+        boolean[] delayed = new boolean[1];
         control.reload();
         boolean drained =
                 poll.until(
@@ -229,8 +322,12 @@ public final class Revocation {
                                 parkedSince[0] = now;
                             }
                             boolean parked = parks && now - parkedSince[0] > PARKED_FOR.toNanos();
-                            return parked || hasReplayedAll(state);
+                            delayed[0] = waitsForDelay(state);
+                            return delayed[0] || parked || hasReplayedAll(state);
                         });
+        if (delayed[0]) {
+            throw held(control, files, true, false);
+        }
         if (!drained) {
             throw new NotRevoked("did not replay what it received in time");
         }

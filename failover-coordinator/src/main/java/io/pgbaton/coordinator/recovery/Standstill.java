@@ -3,12 +3,16 @@ package io.pgbaton.coordinator.recovery;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.StandbyNames;
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Sql;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings a living primary to a standstill, in one locked session (I11), so that another can take
@@ -31,6 +35,8 @@ import java.util.Optional;
  * has loaded (PostgreSQL, walsender.c and syncrep.c, SyncRepInitConfig), 0 when it is not named.
  */
 public final class Standstill implements AutoCloseable {
+
+    private static final Logger LOG = Logger.getLogger(Standstill.class);
 
     private static final String WALSENDERS_FENCED =
             "select not exists (select from "
@@ -97,9 +103,12 @@ public final class Standstill implements AutoCloseable {
      * All the rest, of a primary that is prepared and whose pools are paused.
      *
      * @param sealed the epoch that the primary was sealed in
+     * @param held the standbys whose streams end before that position is read
      * @return what the new primary must have: all that was flushed, hence all that was acknowledged
      */
-    Lsn reach(Epoch sealed, String candidate, Deadline deadline) throws NodeException, GivenUp {
+    Lsn reach(Epoch sealed, String candidate, Set<String> held, Deadline deadline)
+            throws NodeException, GivenUp {
+        endStreams(held, deadline);
         Lsn end = halt(sealed, deadline);
         String flushed =
                 "select exists (select from "
@@ -174,6 +183,40 @@ public final class Standstill implements AutoCloseable {
                         + ")";
         if (!within(deadline, gone)) {
             throw new GivenUp("clients of " + primary + " did not end in time");
+        }
+    }
+
+    /**
+     * Terminates the walsenders of standbys that cannot be revoked, because their replay is delayed
+     * or paused: they would receive what this server writes past the fork. Such a standby may still
+     * stream under the name that it had before the adoption, so all standbys are meant except the
+     * other declared nodes. If this fails, {@code node prepare} sets that WAL aside later.
+     */
+    void endStreams(Set<String> held, Deadline deadline) {
+        if (held.isEmpty()) {
+            return;
+        }
+        List<String> others =
+                access.spec().allNodes().stream()
+                        .map(ClusterSpec.Node::name)
+                        .filter(node -> !held.contains(node))
+                        .toList();
+        try {
+            Rows ended =
+                    opening.join()
+                            .execute(
+                                    "select pid, pg_terminate_backend(pid) from pg_stat_replication join pg_stat_activity a using (pid, application_name)"
+                                            + " where replay_lsn is not null and a.datid is null and application_name not in "
+                                            + Sql.literals(others));
+            for (List<@Nullable String> row : ended.values()) {
+                within(
+                        deadline,
+                        "select not exists (select from pg_stat_get_activity("
+                                + row.getFirst()
+                                + "))");
+            }
+        } catch (NodeException e) {
+            LOG.warnf("streams of held standbys not ended nodes=%s cause=%s", held, e.getMessage());
         }
     }
 

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A planned switchover (docs/failover.md, "Switchover"; docs/decisions/0023, 0025).
@@ -162,13 +164,26 @@ public final class Switchover {
         try {
             Deadline deadline = drain.whilePaused(standstill, look, journal.epoch());
             times.ended("pause", null);
-            Lsn flushed = standstill.reach(topology().epoch(), to, deadline);
+            Lsn flushed =
+                    standstill.reach(topology().epoch(), to, held(revocation, false), deadline);
             times.ended("standstill", "at " + flushed);
             chosen = choose(journal, to, flushed, revocation, deadline);
+            // Until now a rollback might have needed their acknowledgement.
+            standstill.endStreams(held(revocation, true), deadline);
         } catch (GivenUp | NodeException | PromiseForbids e) {
             return takeBack(journal, e, standstill, revocation);
         }
         return new Continuation(context, book, times, access).fresh(chosen, revocation);
+    }
+
+    /**
+     * The paused or delayed standbys that were not revoked, either the promotable or the others.
+     */
+    private Set<String> held(ParallelRevocation revocation, boolean promotable) {
+        return revocation.pausedOrDelayed().stream()
+                .filter(node -> !revocation.revoked().containsKey(node))
+                .filter(node -> context.spec().nodeOrThrow(node).promotable() == promotable)
+                .collect(Collectors.toSet());
     }
 
     private Outcome takeBack(

@@ -212,6 +212,8 @@ public final class FakeNodes implements NodeDialer {
                                     n.received,
                                     n.replayed,
                                     "RecoveryWalStream"),
+                    "as delays",
+                    n -> row("paused,delays", n.paused ? "t" : "f", "f"),
                     "as delayed",
                     n -> row("system,version,delayed,replayed", "7", "170011", "f", n.replayed),
                     "as segment",

@@ -72,7 +72,7 @@ public sealed interface Preparation {
          * Whether the nodes know of later epochs than the store, as the decider has said. They are
          * asked then, so each has to run, as if it had never gone down.
          */
-        private boolean lost() {
+        public boolean lost() {
             return refusal != null && refusal.veto().equals(Refusal.ETCD_BEHIND);
         }
 

@@ -121,7 +121,9 @@ final class NodeObservations {
         String doing =
                 receiver != null && receiver.status().equals("streaming")
                         ? "streaming"
-                        : "not streaming";
+                        : Boolean.TRUE.equals(state.delayed()) && StandbyReplay.hasLocalWal(state)
+                                ? "replaying with delay"
+                                : "not streaming";
         return state.replayPaused() ? doing + ", replay paused" : doing;
     }
 

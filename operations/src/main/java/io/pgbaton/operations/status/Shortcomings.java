@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 public final class Shortcomings {
 
     /** Without an addition: all vantages agree, and no restart is pending. */
-    private static final Set<String> WELL_NODES = Set.of("primary writable", "standby streaming");
+    private static final Set<String> WELL_NODES =
+            Set.of("primary writable", "standby streaming", "standby replaying with delay");
 
     private Shortcomings() {}
 

@@ -35,6 +35,8 @@ final class MissingStandbys {
                 evidence.state(node.name())
                         .flatMap(state -> behind(node.name(), state, written))
                         .ifPresent(found::add);
+            } else if (evidence.state(node.name()).filter(MissingStandbys::isHeld).isPresent()) {
+                found.add(held(node.name(), primary, evidence));
             } else if (!hidden(evidence, node.name())) {
                 found.add(
                         Finding.warning(
@@ -50,6 +52,25 @@ final class MissingStandbys {
             }
         }
         return found;
+    }
+
+    /** Whether it runs without a walreceiver while its replay is paused or delayed. */
+    private static boolean isHeld(NodeState state) {
+        return state.inRecovery()
+                && state.receiver() == null
+                && (state.replayPaused() || Boolean.TRUE.equals(state.delayed()));
+    }
+
+    private static Finding held(String node, String primary, Evidence evidence) {
+        boolean paused = evidence.state(node).filter(NodeState::replayPaused).isPresent();
+        return Finding.warning(
+                Kind.STANDBY_MISSING,
+                node,
+                paused
+                        ? "%s does not stream from %s while its replay is paused; to resume it: select pg_wal_replay_resume()"
+                                .formatted(node, primary)
+                        : "%s is a delayed standby, and does not stream from %s; see its log and the coordinator's"
+                                .formatted(node, primary));
     }
 
     /**

@@ -4,34 +4,46 @@ import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.domain.SlotNames;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
- * The slot by which a node keeps WAL for the other site, across a rewind. {@code pg_rewind} brings
- * the source's WAL and removes all slots, and a new slot cannot begin in the past. A slot is one
- * file with its own checksum (PostgreSQL, slot.c).
+ * A slot by which a node keeps WAL for the other site or a delayed standby, across a rewind. {@code
+ * pg_rewind} brings the source's WAL and removes all slots, and a new slot cannot begin in the
+ * past. A slot is one file with its own checksum (PostgreSQL, slot.c).
  */
-final class SiteSlot {
+final class KeptSlot {
     private final Path file;
     private final byte[] state;
 
-    private SiteSlot(Path file, byte[] state) {
+    private KeptSlot(Path file, byte[] state) {
         this.file = file;
         this.state = state;
     }
 
-    /** That of a server that does not run; empty where it has none that can be read. */
-    static Optional<SiteSlot> of(Path data) {
-        Path file = data.resolve("pg_replslot").resolve(SlotNames.OTHER_SITE).resolve("state");
-        try {
-            return Optional.of(new SiteSlot(file, Files.readAllBytes(file)));
+    /** Those of a server that does not run, as far as they can be read. */
+    static List<KeptSlot> of(Path data) {
+        String glob = "{%s,%s*}".formatted(SlotNames.OTHER_SITE, SlotNames.DELAYED);
+        List<KeptSlot> slots = new ArrayList<>();
+        try (DirectoryStream<Path> all =
+                Files.newDirectoryStream(data.resolve("pg_replslot"), glob)) {
+            for (Path slot : all) {
+                if (!slot.toString().endsWith(".tmp")) {
+                    slots.add(
+                            new KeptSlot(
+                                    slot.resolve("state"),
+                                    Files.readAllBytes(slot.resolve("state"))));
+                }
+            }
+            return slots;
         } catch (IOException e) {
-            return Optional.empty();
+            return slots;
         }
     }
 

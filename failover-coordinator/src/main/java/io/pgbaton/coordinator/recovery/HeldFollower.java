@@ -1,0 +1,145 @@
+package io.pgbaton.coordinator.recovery;
+
+import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.Fork;
+import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SlotNames;
+import io.pgbaton.connect.node.ControlSession;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Rows;
+import io.pgbaton.connect.node.Session;
+import io.pgbaton.coordinator.domain.HeldLog;
+import io.pgbaton.coordinator.domain.Line;
+import io.pgbaton.coordinator.domain.Lineage;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Step 8 for one held standby, without making it replay anything (docs/failover.md, "Held
+ * standbys").
+ */
+final class HeldFollower {
+
+    /** A walreceiver that waits for the next timeline receives nothing. */
+    private static final String RECEIVER =
+            """
+            select exists (select from %s where backend_type = 'walreceiver'
+                              and pid not in (select pid from pg_stat_wal_receiver where status = 'waiting')) as receiving
+            """
+                    .formatted(ServerProcesses.ALL);
+
+    private final NodeAccess access;
+    private final DurabilityRule rule;
+    private final ControlSession control;
+    private final boolean promotable;
+
+    HeldFollower(NodeAccess access, DurabilityRule rule, ControlSession control) {
+        this.access = access;
+        this.rule = rule;
+        this.control = control;
+        this.promotable = access.spec().nodeOrThrow(control.address().node()).promotable();
+    }
+
+    /** The line as far as a standby's log goes. */
+    @FunctionalInterface
+    interface Lines {
+        Lineage asFarAs(Position log) throws NodeException;
+    }
+
+    /** The outcome, and why the standby was not repointed; null if it was. */
+    record Result(HeldStandby standby, @Nullable NotRepointed objection) {}
+
+    /**
+     * Compares the standby, and repoints or pauses it.
+     *
+     * @param follows whether it was repointed in this epoch already; if not, it has promised itself
+     *     to this epoch, and has loaded that it has no upstream
+     * @param restoreCommand what it was before the revocation, if that is known
+     */
+    Result follow(Lines lines, boolean follows, @Nullable String restoreCommand)
+            throws NodeException {
+        // Read before the position: without a receiver the end of its WAL is final.
+        boolean receiving = control.execute(RECEIVER).isTrue();
+        boolean paused = ReplayMode.read(control).paused();
+        Map<String, String> files = control.fileSettings("primary_slot_name", Fork.CHECKED);
+        String mark = files.getOrDefault("primary_slot_name", "");
+        boolean operatorPaused = paused && (follows || mark.equals(SlotNames.KEEP_PAUSE));
+        HeldLog log = log(files.getOrDefault(Fork.CHECKED, ""));
+        Line line = lines.asFarAs(log.replayed()).line(log.replayed());
+        HeldLog.Replayed replayed = log.replayedOn(line, promotable && !follows);
+        HeldLog.End end = log.endOn(line);
+        if (end == HeldLog.End.UNKNOWN && mark.equals(SlotNames.PAST_FORK)) {
+            // It was restarted without node prepare, and still has that WAL.
+            end = HeldLog.End.PAST_FORK;
+        }
+        NotRepointed objection = objection(replayed, end, receiving && !follows);
+        if (replayed != HeldLog.Replayed.DIVERGED
+                && end == HeldLog.End.PAST_FORK
+                && !operatorPaused) {
+            pause(mark);
+        } else if (objection == null && !follows) {
+            repoint(paused && !operatorPaused, restoreCommand);
+        } else if (objection != null && paused && !operatorPaused && !objection.offLine()) {
+            // A pause that a handshake left behind would keep it from reaching its marker.
+            control.execute("select pg_wal_replay_resume()");
+        }
+        return new Result(
+                new HeldStandby(replayed, end, operatorPaused, objection == null), objection);
+    }
+
+    private @Nullable NotRepointed objection(
+            HeldLog.Replayed replayed, HeldLog.End end, boolean receiving) {
+        if (replayed == HeldLog.Replayed.DIVERGED) {
+            return new NotRepointed(
+                    "has replayed WAL that %s does not have: to be rewound or recloned"
+                            .formatted(rule.primary()),
+                    Rejoin.How.REWOUND);
+        }
+        if (end == HeldLog.End.PAST_FORK) {
+            return NotRepointed.passing(
+                    "has received WAL past the fork, which node prepare has to set aside");
+        }
+        if (replayed == HeldLog.Replayed.UNPROVEN) {
+            return NotRepointed.passing(
+                    "has yet to replay the marker that identifies its timeline");
+        }
+        if (receiving && (promotable || end != HeldLog.End.NO_FORK)) {
+            return NotRepointed.passing("still has a walreceiver from before");
+        }
+        return promotable && end == HeldLog.End.UNKNOWN
+                ? NotRepointed.passing("was restarted, and does not report where its WAL ends")
+                : null;
+    }
+
+    private HeldLog log(String checked) throws NodeException {
+        List<Rows> read = control.execute(Positions.END, Revocation.REPLAY);
+        String received = read.getLast().get(0, "received");
+        Lsn replayed = Lsn.parse(String.valueOf(read.getLast().get(0, "replayed")));
+        try (Session replication = access.replication(control.address().node())) {
+            Position position = new Positions(control, replication).read(read.getFirst());
+            return new HeldLog(
+                    new Position(position.marker(), position.history(), replayed),
+                    received == null ? null : Lsn.parse(received),
+                    checked.matches("\\d{1,9}") ? Integer.parseInt(checked) : 0);
+        }
+    }
+
+    /** A requested pause is enough: replay checks for it before it applies a delayed record. */
+    private void pause(String mark) throws NodeException {
+        if (!mark.equals(SlotNames.PAST_FORK)) {
+            control.set("primary_conninfo", "");
+            control.set("primary_slot_name", SlotNames.PAST_FORK);
+        }
+        control.execute("select pg_wal_replay_pause()");
+    }
+
+    private void repoint(boolean resume, @Nullable String restoreCommand) throws NodeException {
+        if (resume) {
+            control.execute("select pg_wal_replay_resume()");
+        }
+        new Repointing(access).repoint(control, rule, restoreCommand);
+    }
+}

@@ -1,0 +1,13 @@
+package io.pgbaton.coordinator.recovery;
+
+/** A standby was not revoked because that would override its delay or an operator's pause. */
+final class ReplayHeld extends NotRevoked {
+    private static final long serialVersionUID = 1L;
+
+    ReplayHeld(boolean paused) {
+        super(
+                paused
+                        ? "its replay is paused, and pgbaton does not resume it: select pg_wal_replay_resume()"
+                        : "its replay waits for recovery_min_apply_delay");
+    }
+}
