@@ -1,5 +1,7 @@
 package io.pgbaton.coordinator.orders;
 
+import io.pgbaton.events.NodeState;
+import java.util.stream.Collectors;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
@@ -161,6 +163,7 @@ final class Switchovers {
         if (request.because() != null && report.objections().isEmpty()) {
             report = storage(topology, evidence).checked(report);
         }
+        report = withPausedStandbys(report, evidence);
         SwitchoverRequest.Drain options = request.drain();
         DrainPlan plan =
                 options == null
@@ -217,6 +220,20 @@ final class Switchovers {
             throw new GivenUp(blocking.get() + "; " + DrainPlan.ADVICE);
         }
         return Optional.of(new RequestedDrain(context, plan, waiting.from()));
+    }
+
+    /** Reports beforehand that a pause on a promotable standby may be lifted. */
+    private SwitchoverReport withPausedStandbys(SwitchoverReport report, Evidence evidence) {
+        String paused =
+                context.spec().nodes().stream()
+                        .filter(ClusterSpec.Node::promotable)
+                        .map(ClusterSpec.Node::name)
+                        .filter(node -> evidence.state(node).filter(NodeState::replayPaused).isPresent())
+                        .collect(Collectors.joining(", "));
+        return paused.isEmpty()
+                ? report
+                : report.with(new SwitchoverReport.Check("paused", true,
+                        "replay on %s is paused; it is resumed if the other voters are too few to prove that no commit is lost".formatted(paused)));
     }
 
     /** Of those that answer: one that is down is no part of it. */
