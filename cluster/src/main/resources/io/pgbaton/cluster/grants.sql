@@ -134,6 +134,59 @@ create or replace function pgbaton.library_files() returns setof text
 revoke all on function pgbaton.library_files() from public;
 grant execute on function pgbaton.library_files() to ${control};
 
+-- Lists the files that the configuration names and without which the server would not start, for pgbaton restart.
+-- It takes no path as an argument, and returns nothing of a file's content.
+create or replace function pgbaton.unusable_files() returns setof text
+  language plpgsql security definer set search_path = pg_catalog, pg_temp
+  as $$
+  declare
+    libdir text := (select setting from pg_config where name = 'PKGLIBDIR');
+    conf jsonb := (
+      with files as materialized (select lower(name) as name, setting, seqno from pg_file_settings)
+      select jsonb_object_agg(s.name, case when s.source = 'command line' then s.setting else coalesce(
+               (select f.setting from files f where f.name = s.name order by seqno desc limit 1),
+               case s.source when 'configuration file' then s.boot_val else s.setting end, '') end)
+        from pg_settings s
+       where s.name ~ '^(ssl.*|(shared|session)_preload_libraries|dynamic_library_path|unix_socket_directories|hba_file)$');
+    item record;
+    content text;
+  begin
+    for item in
+      select key, btrim(path, E' \t"') as path
+        from jsonb_each_text(conf),
+             unnest(case when key ~ '_file$' then array[value] else string_to_array(value, ',') end) path
+       where key ~ '_(libraries|directories|file)$' and btrim(path, E' \t"') !~ '^(@|$)'
+         and (key !~ '^ssl' or conf ->> 'ssl' ~* '^(on|t|y|1)')
+    loop
+      begin
+        if item.key ~ '_libraries$' then
+          if not exists (
+              select from unnest(case when item.path ~ '/' then array['']
+                                      else string_to_array(replace(conf ->> 'dynamic_library_path', ':', '/:') || '/', ':')
+                                 end) directory, unnest(array['', '.so']) suffix
+               where not (pg_stat_file(replace(directory || item.path, '$libdir', libdir) || suffix, true)).isdir) then
+            return next format('%s: library %s is not installed', item.key, item.path);
+          end if;
+        elsif item.key !~ '^ssl' then
+          perform pg_stat_file(item.path);
+        else
+          content := encode(pg_read_binary_file(item.path), 'escape');
+          if content !~ ('-----END [A-Z0-9 ]*' || case item.key when 'ssl_key_file' then 'PRIVATE KEY'
+                           when 'ssl_cert_file' then 'CERTIFICATE' else '' end || '-----') then
+            return next format('%s: %s is not a complete PEM file of that kind', item.key, item.path);
+          elsif item.key = 'ssl_key_file' and content ~ '(BEGIN |Proc-Type: 4,)ENCRYPTED'
+                and conf ->> 'ssl_passphrase_command' = '' then
+            return next format('%s: %s is encrypted, and ssl_passphrase_command is not set', item.key, item.path);
+          end if;
+        end if;
+      exception when others then
+        return next format('%s: %s', item.key, sqlerrm);
+      end;
+    end loop;
+  end $$;
+revoke all on function pgbaton.unusable_files() from public;
+grant execute on function pgbaton.unusable_files() to ${control};
+
 -- The monitor reads, and changes nothing but its heartbeat.
 grant usage on schema pgbaton to ${monitor};
 grant select on pgbaton.epoch to ${monitor};

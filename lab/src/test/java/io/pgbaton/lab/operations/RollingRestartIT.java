@@ -159,6 +159,31 @@ class RollingRestartIT {
         }
     }
 
+    @Test
+    @Tag("long-recovery")
+    void shouldCheckWhatItCanWithTheGrantsOfAnEarlierRelease() {
+        // Given
+        PostgresServer primary = lab.node(ADOPTED.topology().primary());
+        PostgresServer standby = lab.node(ADOPTED.topology().rule().voters().first());
+        primary.asSuperuser("ALTER FUNCTION pgbaton.unusable_files() RENAME TO hidden");
+        try {
+            // When
+            standby.asSuperuser(
+                    "ALTER SYSTEM SET shared_preload_libraries = pg_stat_statements, auto_explain");
+            String installed =
+                    LabAdoption.cli(lab, "restart", "--dry-run", "--node", standby.name());
+            standby.asSuperuser("ALTER SYSTEM SET shared_preload_libraries = nosuch");
+            String missing = refusal("restart", "--node", standby.name());
+
+            // Then
+            assertThat(installed).contains("in this order", "were not checked");
+            assertThat(missing).contains("no extension nosuch is installed");
+        } finally {
+            standby.asSuperuser("ALTER SYSTEM RESET shared_preload_libraries");
+            primary.asSuperuser("ALTER FUNCTION pgbaton.hidden() RENAME TO unusable_files");
+        }
+    }
+
     private static void restartOnceItIsAllowed() {
         await().atMost(SOON)
                 .ignoreException(LabFailure.class)

@@ -134,7 +134,11 @@ public final class Grants {
 
     /** Without these a check reports its subject as unknown, and nothing else changes. */
     private static boolean isOptional(Grant grant) {
-        return Stream.of("pg_ident_file_mappings", "test_replication_login", "library_files")
+        return Stream.of(
+                        "pg_ident_file_mappings",
+                        "test_replication_login",
+                        "library_files",
+                        "unusable_files")
                 .anyMatch(grant.statement()::contains);
     }
 

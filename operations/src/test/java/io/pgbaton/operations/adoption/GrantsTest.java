@@ -73,7 +73,10 @@ class GrantsTest {
         // Then
         assertThat(grants)
                 .extracting(Grants.Grant::statement)
-                .noneMatch(s -> s.matches(".*(pg_ident|test_replication_login|library_files).*"));
+                .noneMatch(
+                        s ->
+                                s.matches(
+                                        ".*(unusable_files|pg_ident|test_replication_login|library_files).*"));
     }
 
     @Test
