@@ -184,7 +184,7 @@ final class StreamingEngine implements HomeEngine {
                 round.judgement(),
                 round.evidence(),
                 round.following(),
-                upkeep.offLine());
+                upkeep.accountedFor(round.topology(), round.evidence()));
     }
 
     private void abandon(Round round, Journal open, String why) {

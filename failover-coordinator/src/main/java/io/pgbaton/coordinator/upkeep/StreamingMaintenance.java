@@ -23,6 +23,7 @@ import io.pgbaton.coordinator.recovery.SqlFence;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
@@ -42,6 +43,8 @@ public final class StreamingMaintenance implements AutoCloseable {
     /** etcd elects another leader seldom. */
     private static final Duration LEADER_AGAIN = Duration.ofSeconds(15);
 
+    private static final Duration SLOTS_AGAIN = Duration.ofSeconds(5);
+
     private static final Duration SCHEDULER_AGAIN = Duration.ofMinutes(1);
 
     /**
@@ -53,6 +56,8 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final RecoveryContext context;
     private final Consumer<String> leaderAway;
     private final RejoinedNodes rejoinedNodes;
+    private final HeldStandbys held;
+    private final DelayedSlots slots = new DelayedSlots();
     private final RuleKeeping rule;
     private final GrantsAlert grants;
     private final ArchiveGrant archive;
@@ -72,6 +77,7 @@ public final class StreamingMaintenance implements AutoCloseable {
         this.context = context;
         this.leaderAway = decider.leaderAway();
         this.rejoinedNodes = new RejoinedNodes(decider.store(), context);
+        this.held = new HeldStandbys(context);
         this.rule = new RuleKeeping(context);
         this.grants = new GrantsAlert(context);
         this.archive = new ArchiveGrant(context);
@@ -109,14 +115,23 @@ public final class StreamingMaintenance implements AutoCloseable {
                         "etcd-leader-" + node.name(),
                         LEADER_AGAIN,
                         () -> leaderAway.accept(node.host()));
-            } else if (!following.contains(node.name()) && astray(node.name(), evidence)) {
+            } else if (!following.contains(node.name())
+                    && astray(node.name(), evidence)
+                    && held.due(node.name(), topology.epoch())) {
                 chores.later(node.name(), AGAIN, () -> follow(promise, topology, node.name()));
             }
         }
+        Set<String> heldOnLine = held.onLine(topology.epoch());
+        heldOnLine.forEach(book::recloned);
+        left.keySet().removeAll(heldOnLine);
         left.keySet().removeAll(following);
         left.values().removeIf(epoch -> !epoch.equals(topology.epoch()));
         offLine = Set.copyOf(left.keySet());
         book.toReclone(topology.epoch(), offLine);
+        chores.later(
+                "delayed-slots",
+                SLOTS_AGAIN,
+                () -> slots.maintain(context.access(promise), evidence));
         grants.look(evidence);
         if (archive.due(topology)) {
             chores.later("archive", AGAIN, () -> archive.give(promise, topology));
@@ -141,6 +156,13 @@ public final class StreamingMaintenance implements AutoCloseable {
         return offLine;
     }
 
+    /** The standbys for which no alert is to say that they do not stream. */
+    Set<String> accountedFor(Topology topology, Evidence evidence) {
+        Set<String> all = new TreeSet<>(offLine);
+        all.addAll(held.accountedFor(topology.epoch(), evidence));
+        return all;
+    }
+
     private void fence(Promise promise, String node) {
         try {
             LOG.warnf(
@@ -159,9 +181,17 @@ public final class StreamingMaintenance implements AutoCloseable {
     }
 
     private void follow(Promise promise, Topology topology, String node) {
-        NotRepointed objection = new FollowerRepair(context.access(promise), topology).repair(node);
+        boolean before = held.repointed(node, topology.epoch());
+        NotRepointed objection =
+                held.repair(
+                        new FollowerRepair(context.access(promise), topology),
+                        topology.epoch(),
+                        node);
         if (objection != null && objection.offLine()) {
             left.put(node, topology.epoch());
+        }
+        if (before && objection == null) {
+            return;
         }
         LOG.infof(
                 "standby without upstream node=%s %s",

@@ -55,9 +55,9 @@ public final class Upkeep implements AutoCloseable {
         restarts.unsealed(open, sealed, book.epochs(), decider.evidence().now());
     }
 
-    /** The standbys that are known not to be on the primary's line. */
-    public Set<String> offLine() {
-        return maintenance.offLine();
+    /** The standbys that do not stream, and either have an alert of their own or need none. */
+    public Set<String> accountedFor(Topology topology, Evidence evidence) {
+        return maintenance.accountedFor(topology, evidence);
     }
 
     @Override
