@@ -12,7 +12,6 @@ import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.journal.JournalBook;
 import io.pgbaton.coordinator.orders.SwitchoverAnswers;
-import io.pgbaton.coordinator.recovery.Deadline;
 import io.pgbaton.coordinator.recovery.GivenUp;
 import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -100,12 +99,18 @@ final class PatroniSwitchovers {
                                 hold,
                                 decider.pools().now())
                         .report(request.to());
+        PatroniDrain drain = new PatroniDrain(decider, context, request);
+        report = drain.described(report);
         if (!answers.checked(request, topology.epoch(), report)) {
-            begin(request, report, patroni);
+            begin(request, report, patroni, drain);
         }
     }
 
-    private void begin(SwitchoverRequest request, SwitchoverReport report, PatroniState patroni) {
+    private void begin(
+            SwitchoverRequest request,
+            SwitchoverReport report,
+            PatroniState patroni,
+            PatroniDrain drain) {
         String from = report.from();
         String to = Objects.requireNonNull(report.to());
         PatroniMember leader = Objects.requireNonNull(patroni.members().get(from));
@@ -122,10 +127,7 @@ final class PatroniSwitchovers {
             Journal open = book.succession().begin(planned, request, report);
             context.tellStarted(open, false);
             try {
-                look.await(
-                        context.spec(),
-                        open.epoch(),
-                        Deadline.after(context.timing().switchover()));
+                drain.await(look, open.epoch(), leader.node().address());
             } catch (GivenUp e) {
                 giveUp(open, String.valueOf(e.getMessage()));
                 return;

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.patroni;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.store.Key;
@@ -15,6 +16,7 @@ import io.pgbaton.lab.cluster.SwitchoverOrder;
 import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.FailoverDrill;
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets.Role;
 import java.sql.Connection;
@@ -24,11 +26,13 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -131,6 +135,31 @@ class PatroniIT {
                         "^If pg\\d died now, pg\\d could take over. Patroni would promote a standby automatically after about 20 s, .* survives the failure. No confirmed commit would be lost\\.")
                 .contains("Patroni promotes synchronous standbys only");
         assertThat(unasked.said()).contains("would fail over automatically is unknown");
+    }
+
+    @Test
+    @Order(2)
+    @Tag("long-recovery")
+    void shouldNameABlockingSessionAndTerminateItOnlyOnRequest() throws SQLException {
+        // Given
+        String from = lab.primary().orElseThrow().name();
+        try (Connection blocker = lab.pgbouncer().connect(new Properties());
+                Statement statement = blocker.createStatement()) {
+            blocker.setAutoCommit(false);
+            statement.execute("CREATE TEMPORARY TABLE blocker ()");
+
+            // When, Then
+            assertThatThrownBy(() -> LabAdoption.cli(lab, "switchover"))
+                    .isInstanceOfSatisfying(
+                            LabFailure.class,
+                            failure ->
+                                    assertThat(failure.advice())
+                                            .contains("running: pid", "--terminate"));
+            assertThat(LabAdoption.cli(lab, "switchover", "--drain-timeout", "3s", "--terminate"))
+                    .contains("is primary in epoch");
+            assertThat(lab.primary().orElseThrow().name()).isNotEqualTo(from);
+            assertThatThrownBy(blocker::commit).isInstanceOf(SQLException.class);
+        }
     }
 
     @Test

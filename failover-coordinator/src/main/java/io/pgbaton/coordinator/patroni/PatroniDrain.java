@@ -1,0 +1,96 @@
+package io.pgbaton.coordinator.patroni;
+
+import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.SwitchoverReport;
+import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.Login;
+import io.pgbaton.connect.node.Session;
+import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.DrainPlan;
+import io.pgbaton.coordinator.domain.PoolReachability;
+import io.pgbaton.coordinator.recovery.ClientTransactions;
+import io.pgbaton.coordinator.recovery.Deadline;
+import io.pgbaton.coordinator.recovery.GivenUp;
+import io.pgbaton.coordinator.recovery.PoolPauses;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waits for the pools to pause before Patroni is asked for a switchover. pgbaton has no right to
+ * terminate sessions in such a cluster. With {@code --terminate} it goes on after the wait, and
+ * Patroni's fast shutdown of the old primary terminates them.
+ */
+final class PatroniDrain {
+
+    private final DeciderContext decider;
+    private final RecoveryContext context;
+    private final @Nullable DrainPlan plan;
+
+    PatroniDrain(DeciderContext decider, RecoveryContext context, SwitchoverRequest request) {
+        SwitchoverRequest.Drain options = request.drain();
+        this.decider = decider;
+        this.context = context;
+        this.plan =
+                options == null
+                        ? null
+                        : DrainPlan.of(
+                                        options,
+                                        context.timing().switchover(),
+                                        context.spec(),
+                                        decider.pools().now())
+                                .onlyWhilePaused();
+    }
+
+    /** The report with the line for the request's options, if it has any. */
+    SwitchoverReport described(SwitchoverReport report) {
+        return plan == null ? report : report.with(plan.check());
+    }
+
+    /** Returns once Patroni may be asked. */
+    void await(PoolPauses.Look look, Epoch epoch, NodeAddress leader) throws GivenUp {
+        Duration pause = plan == null ? context.timing().switchover() : plan.pause();
+        Set<String> missing = look.missing(context.spec(), epoch, Deadline.after(pause));
+        // The wait may have outlasted the lease (I1).
+        context.guard().check(context.timing().step());
+        if (missing.isEmpty() || (plan != null && plan.terminate() && queue(missing))) {
+            return;
+        }
+        throw new GivenUp(
+                PoolPauses.notPaused(
+                        missing,
+                        transactions(leader),
+                        plan == null ? DrainPlan.ADVICE : plan.advice()));
+    }
+
+    /** Whether these pools queue new transactions, and only wait for running ones. */
+    private boolean queue(Set<String> pools) {
+        Map<String, PoolReachability> seen = decider.pools().now();
+        return context.spec().pools().stream()
+                .filter(pool -> pools.contains(pool.name()))
+                .allMatch(
+                        pool -> {
+                            PoolReachability sight = seen.get(pool.name());
+                            return sight != null && sight.paused().containsAll(pool.databases());
+                        });
+    }
+
+    private ClientTransactions transactions(NodeAddress leader) {
+        ClusterSpec.Role monitor = context.spec().credentials().monitor();
+        Duration step = context.timing().step();
+        return new ClientTransactions(
+                sql -> {
+                    try (Session session =
+                            decider.dialer()
+                                    .connect(leader, Login.look(monitor, "postgres"), step)) {
+                        return session.query(sql, step);
+                    }
+                },
+                List.of(monitor.user()));
+    }
+}
