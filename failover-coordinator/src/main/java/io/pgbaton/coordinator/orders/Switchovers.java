@@ -1,7 +1,5 @@
 package io.pgbaton.coordinator.orders;
 
-import io.pgbaton.events.NodeState;
-import java.util.stream.Collectors;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
@@ -29,10 +27,12 @@ import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.RequestedDrain;
 import io.pgbaton.coordinator.recovery.StorageCheck;
 import io.pgbaton.coordinator.recovery.Switchover;
+import io.pgbaton.events.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -228,12 +228,20 @@ final class Switchovers {
                 context.spec().nodes().stream()
                         .filter(ClusterSpec.Node::promotable)
                         .map(ClusterSpec.Node::name)
-                        .filter(node -> evidence.state(node).filter(NodeState::replayPaused).isPresent())
+                        .filter(
+                                node ->
+                                        evidence.state(node)
+                                                .filter(NodeState::replayPaused)
+                                                .isPresent())
                         .collect(Collectors.joining(", "));
         return paused.isEmpty()
                 ? report
-                : report.with(new SwitchoverReport.Check("paused", true,
-                        "replay on %s is paused; it is resumed if the other voters are too few to prove that no commit is lost".formatted(paused)));
+                : report.with(
+                        new SwitchoverReport.Check(
+                                "paused",
+                                true,
+                                "replay on %s is paused; it is resumed if the other voters are too few to prove that no commit is lost"
+                                        .formatted(paused)));
     }
 
     /** Of those that answer: one that is down is no part of it. */

@@ -124,7 +124,12 @@ public record Readiness(
                     .ifPresent(found::add);
             found.addAll(SettingsFitness.of(keeper, spec, nodes, node.name(), fitness));
             found.addAll(
-                    WalFitness.of(keeper, spec, node.name(), fitness.wal(), fitness.settings()));
+                    WalFitness.of(
+                            keeper,
+                            spec,
+                            node.name(),
+                            WalFitness.withDelayed(fitness.wal(), nodes),
+                            fitness.settings()));
             found.addAll(fitness.headroom().defects(node.name()));
             Instant end = fitness.certifiedUntil();
             if (end != null && end.isBefore(now.plus(RENEWAL))) {

@@ -87,7 +87,11 @@ final class SettingsFitness {
         if (!waiting.isEmpty()) {
             weak(
                     "%s: changed, and not in force before a restart; %s"
-                            .formatted(String.join(", ", waiting), restart()));
+                            .formatted(
+                                    String.join(", ", waiting),
+                                    isTooLow()
+                                            ? "correct its limits before it is restarted"
+                                            : restart()));
         }
         return found;
     }
@@ -268,8 +272,52 @@ final class SettingsFitness {
         return settings.get(name).now().equals(value) ? command : command + ", then " + restart();
     }
 
+    /** How the node is restarted, or what has to happen first because it would not start. */
     private String restart() {
-        return keeper.restart(spec, node);
+        if (!settings.flaws().isEmpty()) {
+            return "correct the errors in its configuration files before it is restarted";
+        }
+        return keeper == Keeper.PATRONI
+                ? keeper.restart(spec, node)
+                : belowThePrimary().orElseGet(() -> keeper.restart(spec, node));
+    }
+
+    /** Whether one of its limits would be below the primary's even after the primary's restart. */
+    private boolean isTooLow() {
+        return nodes.values().stream()
+                .filter(other -> !other.inRecovery())
+                .map(NodeFitness::settings)
+                .anyMatch(
+                        primary ->
+                                ServerSettings.LIMITS.stream()
+                                        .anyMatch(
+                                                name ->
+                                                        settings.next(name)
+                                                                < Math.min(
+                                                                        primary.now(name),
+                                                                        primary.next(name))));
+    }
+
+    /** A standby does not start with a lower limit than its primary runs with. */
+    private Optional<String> belowThePrimary() {
+        for (Map.Entry<String, NodeFitness> primary : nodes.entrySet()) {
+            ServerSettings theirs = primary.getValue().settings();
+            for (String name : ServerSettings.LIMITS) {
+                if (!primary.getValue().inRecovery()
+                        && theirs.next(name) < theirs.now(name)
+                        && settings.next(name) < theirs.now(name)) {
+                    return Optional.of(
+                            "to lower %s, restart the primary %s first, and the standbys after it%s"
+                                    .formatted(
+                                            name,
+                                            primary.getKey(),
+                                            keeper == Keeper.PGBATON
+                                                    ? " (pgbaton hold keeps that from causing a failover)"
+                                                    : ""));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private void tell(String setting, String text) {

@@ -8,8 +8,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,44 @@ final class WalFitness {
     static List<Defect> of(
             Keeper keeper, ClusterSpec spec, String node, KeptWal wal, ServerSettings settings) {
         return new WalFitness(keeper, spec, node, wal, settings).defects();
+    }
+
+    /**
+     * Counts the slots of running delayed standbys as active. Such a standby does not stream for
+     * the length of its delay after a role change, and is not away.
+     */
+    static KeptWal withDelayed(KeptWal wal, Map<String, NodeFitness> nodes) {
+        String delayed =
+                nodes.entrySet().stream()
+                        .filter(
+                                node ->
+                                        node.getValue().inRecovery()
+                                                && !node.getValue().wal().equals(KeptWal.UNKNOWN))
+                        .filter(
+                                node ->
+                                        !node.getValue()
+                                                .settings()
+                                                .time("recovery_min_apply_delay")
+                                                .isZero())
+                        .map(node -> SlotNames.suffix(node.getKey()))
+                        .collect(Collectors.joining("|", "pgbaton_(\\d+|delayed)_(", ")"));
+        List<KeptWal.Slot> slots =
+                wal.slots().stream()
+                        .map(
+                                slot ->
+                                        slot.name().matches(delayed)
+                                                        && List.of("reserved", "extended")
+                                                                .contains(slot.status())
+                                                ? new KeptWal.Slot(
+                                                        slot.name(),
+                                                        true,
+                                                        slot.kept(),
+                                                        null,
+                                                        slot.status(),
+                                                        null)
+                                                : slot)
+                        .toList();
+        return new KeptWal(wal.size(), slots, wal.unarchived());
     }
 
     private List<Defect> defects() {
@@ -147,7 +187,7 @@ final class WalFitness {
         if (sites != null && slot.equals(SlotNames.OTHER_SITE)) {
             return Optional.of("a node of site " + sites.other());
         }
-        String prefix = keeper == Keeper.PGBATON ? "pgbaton_\\d+_" : "(pgbaton_\\d+_)?";
+        String prefix = keeper == Keeper.PGBATON ? "pgbaton_(\\d+|delayed)_" : "(pgbaton_\\d+_)?";
         return spec.allNodes().stream()
                 .map(ClusterSpec.Node::name)
                 .filter(name -> slot.matches(prefix + SlotNames.suffix(name)))

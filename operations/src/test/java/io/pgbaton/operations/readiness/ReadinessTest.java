@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReadinessTest {
 
@@ -206,6 +207,26 @@ class ReadinessTest {
         assertThat(readiness().isCritical()).isFalse();
         assertThat(readiness().told())
                 .containsExactly("pg2: shows a certificate that expires on 2026-12-15; renew it");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pgbaton_7_pg3", "pgbaton_delayed_pg3"})
+    void shouldNotCallARunningDelayedStandbyAway(String slot) {
+        // Given
+        KeptWal.Slot idle = new KeptWal.Slot(slot, false, 500L << 20, null, "reserved", null);
+        put(1, Fit.node(1).keeping(new KeptWal(0, List.of(idle), null)));
+        List<String> withoutDelay = readiness().told();
+
+        // When
+        put(
+                3,
+                Fit.node(3)
+                        .set("recovery_min_apply_delay", "3600000")
+                        .keeping(new KeptWal(0, List.of(), null)));
+
+        // Then
+        assertThat(withoutDelay).anyMatch(text -> text.contains("for pg3, which is away"));
+        assertThat(readiness().told()).noneMatch(text -> text.contains("of WAL"));
     }
 
     private void put(int number, Fit fit) {

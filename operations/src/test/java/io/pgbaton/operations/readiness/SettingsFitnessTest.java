@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -219,8 +220,43 @@ class SettingsFitnessTest {
                 .hasSize(2)
                 .last()
                 .isEqualTo(
-                        "shared_buffers: changed, and not in force before a restart; restart its"
-                                + " PostgreSQL");
+                        "shared_buffers: changed, and not in force before a restart; correct its limits before it is restarted");
+    }
+
+    @Test
+    void shouldAdviseRestartingThePrimaryFirstWhereALimitIsLowered() {
+        // Given
+        for (int number = 1; number <= 3; number++) {
+            put(
+                    number,
+                    Fit.node(number)
+                            .set("max_connections", "100", "50", "configuration file", true));
+        }
+
+        // Then
+        assertThat(Stream.of(1, 2, 3).flatMap(number -> found(number).stream()))
+                .hasSize(3)
+                .allSatisfy(
+                        defect ->
+                                assertThat(defect.text())
+                                        .contains(
+                                                "to lower max_connections, restart the primary pg1 first"));
+    }
+
+    @Test
+    void shouldAdviseARestartOnlyWithoutErrorsInTheFiles() {
+        // Given
+        put(2, Fit.node(2).set("shared_buffers", "1", "2", "configuration file", true));
+        put(
+                3,
+                Fit.node(3)
+                        .set("shared_buffers", "1", "2", "configuration file", true)
+                        .flawed(true, "a.conf line 3: wrong"));
+
+        // Then
+        assertThat(found(2).getLast().text()).endsWith("restart its PostgreSQL");
+        assertThat(found(3).getLast().text())
+                .endsWith("correct the errors in its configuration files before it is restarted");
     }
 
     private void put(int number, Fit fit) {
