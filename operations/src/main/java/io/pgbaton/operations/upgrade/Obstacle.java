@@ -266,7 +266,10 @@ public enum Obstacle {
             Weight.TELLS,
             "extensions",
             "each has to be installed for the new version on every host",
-            "select extname || ' ' || extversion from pg_extension where extname <> 'plpgsql'"),
+            """
+            select extname || ' ' || extversion from pg_extension
+             where extname <> 'plpgsql' and extnamespace is distinct from to_regnamespace('pgbaton_dblink')\
+            """),
 
     EXTENSION_DATA(
             Scope.DATABASE,
