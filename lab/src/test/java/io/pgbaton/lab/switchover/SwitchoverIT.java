@@ -182,7 +182,7 @@ class SwitchoverIT {
         }
     }
 
-    /** By which name the candidate knows its standbys nobody can say before they come. */
+    /** Where the logins cannot be tested, a host name in pg_hba.conf leaves them unknown. */
     @Test
     void shouldGiveTheRoleBackWhereNobodyCanFollowTheCandidate() throws IOException {
         // Given
@@ -190,6 +190,8 @@ class SwitchoverIT {
         String to = other(from);
         Path access = lab.run().of(to).resolve("data").resolve("pg_hba.conf");
         String before = Files.readString(access);
+        lab.node(from)
+                .asSuperuser("ALTER FUNCTION pgbaton.test_replication_login RENAME TO hidden");
         Files.writeString(
                 access,
                 """
@@ -225,6 +227,8 @@ class SwitchoverIT {
             Files.writeString(access, before);
             lab.node(to).asSuperuser("SELECT pg_reload_conf()");
             Health.await(lab);
+            lab.node(topology().primary())
+                    .asSuperuser("ALTER FUNCTION pgbaton.hidden RENAME TO test_replication_login");
             LabAdoption.reapply(lab, yaml -> yaml);
         }
     }
