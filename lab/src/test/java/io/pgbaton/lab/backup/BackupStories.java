@@ -13,7 +13,6 @@ import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
-import io.pgbaton.lab.cluster.SwitchoverOrder;
 import io.pgbaton.lab.drill.RestoredOrders;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.LabFailure;
@@ -108,29 +107,31 @@ abstract class BackupStories {
 
     @Test
     @Tag("long-backup")
-    @Order(20)
+    @Order(25)
     void shouldLetADrillWaitUntilANewPrimaryHasArchivedItsTimeline() {
         // Given
         Lab lab = lab();
         LabAdoption.cli(lab, "backup", "now");
-        onAllNodes(lab, "alter system set archive_command = 'false'");
+        String primary = lab.primary().orElseThrow().name();
+        PostgresServer next = lab.node(primary.equals("pg1") ? "pg2" : "pg1");
+        change(next, "alter system set archive_command = 'false'");
         CompletableFuture<String> drill;
         try {
-            SwitchoverOrder.carryOut(lab, lab.primary().orElseThrow().name());
+            LabAdoption.cli(lab, "switchover", "--to", next.name());
 
             // When
             drill = CompletableFuture.supplyAsync(() -> LabAdoption.cli(lab, "drill", "now"));
             await().atMost(PATIENCE).until(() -> drill.isDone() || waitsForTheArchiver(lab));
         } finally {
-            onAllNodes(lab, "alter system reset archive_command");
+            change(next, "alter system reset archive_command");
         }
 
         // Then
         assertThat(drill.join()).contains("can be restored");
     }
 
-    private static void onAllNodes(Lab lab, String setting) {
-        lab.nodes().forEach(node -> node.asSuperuser(setting + ";\nselect pg_reload_conf();"));
+    private static void change(PostgresServer node, String setting) {
+        node.asSuperuser(setting + ";\nselect pg_reload_conf();");
     }
 
     private static boolean waitsForTheArchiver(Lab lab) {

@@ -11,8 +11,8 @@ import java.util.Map;
 
 /**
  * Recognizes a pool event that another pool-configurator has just reported too. Each configurator
- * publishes what it did to a pool, and people need to read that only once. Events are passed in
- * time order, forwards or backwards. Used by one thread.
+ * publishes what it did to a pool, but it is shown only once. Events are passed in time order,
+ * forwards or backwards. Used by one thread.
  */
 public final class RepeatedReports {
 
