@@ -10,6 +10,8 @@ import io.pgbaton.connect.node.Session;
 import io.pgbaton.connect.node.Sql;
 import io.pgbaton.coordinator.domain.NextStart;
 import io.pgbaton.operations.readiness.FitnessReader;
+import io.pgbaton.operations.readiness.LoginAttempt;
+import io.pgbaton.operations.readiness.ReplicationLoginProbe;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -73,13 +75,13 @@ final class NextStartReader {
     }
 
     /** Reads all nodes on a thread of its own; completes exceptionally if one does not answer. */
-    CompletableFuture<Map<String, NextStart>> readAll() {
+    CompletableFuture<Map<String, NextStart>> readAll(String primary) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     Map<String, NextStart> nodes = new TreeMap<>();
                     for (ClusterSpec.Node node : spec.nodes()) {
                         try {
-                            nodes.put(node.name(), read(node));
+                            nodes.put(node.name(), read(node, primary));
                         } catch (NodeException e) {
                             throw new CompletionException(e);
                         }
@@ -89,10 +91,21 @@ final class NextStartReader {
                 task -> Thread.ofVirtual().name("restart-check").start(task));
     }
 
-    private NextStart read(ClusterSpec.Node node) throws NodeException {
+    private NextStart read(ClusterSpec.Node node, String primary) throws NodeException {
         List<String> errors =
                 new ArrayList<>(
                         new FitnessReader(PATIENCE).read(dialer, spec, node).settings().flaws());
+        if (!node.name().equals(primary)) {
+            // Its stream may have outlived the password that it started with.
+            new ReplicationLoginProbe(dialer, spec)
+                    .from(node.name(), List.of(primary)).stream()
+                            .filter(attempt -> attempt.result() == LoginAttempt.Result.FAILED)
+                            .forEach(
+                                    attempt ->
+                                            errors.add(
+                                                    attempt.failure(
+                                                            spec.credentials().replication())));
+        }
         Login login = Login.look(spec.credentials().control(), ControlSession.DATABASE);
         try (Session session = dialer.connect(node.address(), login, PATIENCE)) {
             Rows settings = session.query(SETTINGS, PATIENCE);

@@ -54,7 +54,12 @@ public final class RollingRestarts {
     private boolean readingWanted;
 
     public RollingRestarts(RecoveryContext context, JournalBook book) {
-        this(context, book, new NextStartReader(context.dialer(), context.spec())::readAll);
+        this(
+                context,
+                book,
+                () ->
+                        new NextStartReader(context.dialer(), context.spec())
+                                .readAll(book.topology().orElseThrow().primary()));
     }
 
     RollingRestarts(

@@ -202,6 +202,24 @@ class RollingRestartIT {
                                         "alter system " + how + ";\nselect pg_reload_conf();\n"));
     }
 
+    @Test
+    void shouldRefuseToStopAStandbyThatCouldNotLogInAgain() {
+        // Given
+        String standby = ADOPTED.topology().rule().voters().first();
+        String passFile = lab.node(standby).secrets().passFile().toString();
+
+        // When
+        Commands.run("chmod", "644", passFile);
+
+        // Then
+        try {
+            assertThat(refusal("restart", "--node", standby))
+                    .contains(standby + " would not come back", "no password supplied");
+        } finally {
+            Commands.run("chmod", "600", passFile);
+        }
+    }
+
     private static String refusal(String... command) {
         try {
             return "not refused: " + LabAdoption.cli(lab, command);
