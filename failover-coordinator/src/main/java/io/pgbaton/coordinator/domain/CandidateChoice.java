@@ -43,6 +43,7 @@ public final class CandidateChoice {
      * @param nInForce n of the sealed rule
      * @param revoked the standbys that were revoked in this epoch, voters or not
      * @param mandate whose order it is, and what he answers for
+     * @param branches excludes voters on the branch of an abandoned candidate
      */
     public static Outcome choose(
             ClusterSpec spec,
@@ -51,7 +52,8 @@ public final class CandidateChoice {
             Collection<DurabilityRule> rules,
             int nInForce,
             Collection<Revoked> revoked,
-            Mandate mandate) {
+            Mandate mandate,
+            Branches.Check branches) {
         return choose(
                 spec,
                 epoch,
@@ -60,6 +62,7 @@ public final class CandidateChoice {
                 nInForce,
                 revoked,
                 mandate,
+                branches,
                 Veto.BEST_NOT_PROMOTABLE);
     }
 
@@ -77,6 +80,7 @@ public final class CandidateChoice {
             int nInForce,
             Collection<Revoked> revoked,
             Mandate mandate,
+            Branches.Check branches,
             Veto passedOver) {
         SortedMap<String, Revoked> all = heard(rules, revoked, mandate);
         SortedMap<String, Revoked> voters = ofOneSystem(rules, all, mandate);
@@ -90,6 +94,12 @@ public final class CandidateChoice {
             missing(rules, voters.keySet()).forEach(against::putIfAbsent);
             return new Outcome.Refused(Veto.TOO_FEW_REVOKED, against);
         }
+        Branches.Result excluded = branches.of(voters.values());
+        against.putAll(excluded.objections());
+        if (excluded.undecided()) {
+            return new Outcome.Refused(Veto.BEST_NOT_PROMOTABLE, against);
+        }
+        voters.keySet().removeAll(excluded.objections().keySet());
         List<Revoked> legal = new ArrayList<>();
         for (Revoked r : voters.values()) {
             Eligibility.declared(spec, oldPrimary, mandate, r.node())

@@ -25,6 +25,9 @@ enum Objection {
     REPLAY_LAGGING("has %d bytes to replay"),
     NOT_READY("%s"),
     DELAYED("applies WAL with a delay"),
+    SUPERSEDED_BRANCH("has WAL of an abandoned candidate, which %s superseded in epoch %s"),
+    UNKNOWN_BRANCH(
+            "may lack commits that %s acknowledged in epoch %s: its WAL may be that of another abandoned candidate"),
     BEHIND("is behind %s: %s"),
     UNSEALED_PROMOTION("has a promotion in its log that was never sealed"),
     LACKS_FLUSHED("ends at %s, before what the old primary had flushed: %s"),

@@ -44,6 +44,7 @@ public final class SwitchoverChoice {
                         nInForce,
                         revoked,
                         new Mandate(true, wanted, Set.of()),
+                        Branches.Check.NONE,
                         Veto.SWITCHOVER_GIVEN_UP);
         return outcome instanceof CandidateChoice.Outcome.Chosen(var candidate)
                         && !candidate.fork().lsn().atLeast(flushed)

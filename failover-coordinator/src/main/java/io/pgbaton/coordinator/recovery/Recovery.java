@@ -7,6 +7,7 @@ import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Change;
+import io.pgbaton.coordinator.domain.Branches;
 import io.pgbaton.coordinator.domain.CandidateChoice;
 import io.pgbaton.coordinator.domain.Mandate;
 import io.pgbaton.coordinator.domain.Quorum;
@@ -180,7 +181,10 @@ public final class Recovery {
                         rules,
                         topology().rule().n(),
                         revoked,
-                        mandate);
+                        mandate,
+                        mandate.proves()
+                                ? new Branches(context.spec(), topology(), book.epochs())::of
+                                : Branches.Check.NONE);
         return switch (choice) {
             case CandidateChoice.Outcome.Chosen(Journal.Candidate candidate) ->
                     new Continuation(context, book, times, access)

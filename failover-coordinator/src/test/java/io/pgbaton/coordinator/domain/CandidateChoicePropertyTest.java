@@ -64,7 +64,14 @@ class CandidateChoicePropertyTest {
 
         CandidateChoice.Outcome choose() {
             return CandidateChoice.choose(
-                    spec(), new Epoch(9), "pg1", rules, n, revoked(), Mandate.AUTOMATIC);
+                    spec(),
+                    new Epoch(9),
+                    "pg1",
+                    rules,
+                    n,
+                    revoked(),
+                    Mandate.AUTOMATIC,
+                    Branches.Check.NONE);
         }
     }
 

@@ -104,7 +104,8 @@ class CandidateChoiceTest {
                         counted,
                         counted.getFirst().n(),
                         words(revoked).stream().map(CandidateChoiceTest::log).toList(),
-                        mandate(words(order)));
+                        mandate(words(order)),
+                        Branches.Check.NONE);
 
         // Then
         assertThat(told(chosen)).isEqualTo(outcome);
@@ -126,7 +127,8 @@ class CandidateChoiceTest {
                         List.of(Fixtures.rule(3, "pg1", 1, "pg2")),
                         1,
                         List.of(later),
-                        Mandate.AUTOMATIC);
+                        Mandate.AUTOMATIC,
+                        Branches.Check.NONE);
 
         // Then
         assertThat(outcome)
