@@ -9,6 +9,7 @@ import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.bus.EventPublisher;
 import io.pgbaton.connect.etcd.EtcdStore;
+import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.postgres.PgDialer;
 import io.pgbaton.operations.alerts.AlertBoard;
@@ -118,10 +119,12 @@ public class SchedulerService {
 
     private BackupContext context(String cluster, Store opened, Fence fence) {
         EventPublisher publisher = Objects.requireNonNull(events);
+        ClusterFeed views = Objects.requireNonNull(feed);
         return new BackupContext(
                 cluster,
                 opened,
-                dialer,
+                new IdentifyingDialer(
+                        dialer, () -> views.view(cluster).map(ClusterView::servers).orElse(null)),
                 new AlertBoard(opened, cluster, fence, publisher::publish),
                 publisher::publish,
                 config.drill().folder(),

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor;
 
+import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.monitor.domain.HeartbeatRun;
 import io.pgbaton.monitor.domain.LoginRun;
 import io.pgbaton.monitor.domain.WatchPlan;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -20,18 +22,20 @@ final class ClusterWatch implements NodeWatch.Neighbours, AutoCloseable {
 
     private final String cluster;
     private final WatchContext context;
+    private final WatchContext ofNodes;
     private final Map<String, NodeWatch> nodes = new ConcurrentHashMap<>();
     private final Map<String, PoolWatch> pools = new ConcurrentHashMap<>();
     private final HeartbeatWatch heartbeat;
     private final LoginWatch logins;
     private volatile @Nullable String primary;
 
-    ClusterWatch(String cluster, WatchContext context) {
+    ClusterWatch(String cluster, WatchContext context, Supplier<@Nullable KnownServers> servers) {
         this.cluster = cluster;
         this.context = context;
-        this.heartbeat = new HeartbeatWatch(cluster, context);
+        this.ofNodes = context.identifying(servers);
+        this.heartbeat = new HeartbeatWatch(cluster, ofNodes);
         heartbeat.start();
-        this.logins = new LoginWatch(cluster, context);
+        this.logins = new LoginWatch(cluster, ofNodes);
         logins.start();
     }
 
@@ -55,7 +59,7 @@ final class ClusterWatch implements NodeWatch.Neighbours, AutoCloseable {
         wanted.forEach(
                 (name, target) -> {
                     if (!nodes.containsKey(name)) {
-                        NodeWatch watch = new NodeWatch(cluster, target, context, this);
+                        NodeWatch watch = new NodeWatch(cluster, target, ofNodes, this);
                         nodes.put(name, watch);
                         watch.start();
                     }

@@ -1,9 +1,11 @@
 package io.pgbaton.monitor;
 
 import io.pgbaton.cluster.store.ClusterView;
+import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.monitor.domain.WatchPlan;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The watches of all clusters, kept in line with the store. Thread-safe; never waits for a node.
@@ -13,6 +15,7 @@ final class FleetWatch implements AutoCloseable {
     private final WatchContext context;
     private final Map<String, ClusterWatch> clusters = new HashMap<>();
     private final Map<String, WatchPlan> plans = new HashMap<>();
+    private final Map<String, KnownServers> servers = new ConcurrentHashMap<>();
     private boolean open = true;
 
     FleetWatch(WatchContext context) {
@@ -21,6 +24,7 @@ final class FleetWatch implements AutoCloseable {
 
     /** Follows what the store has about a cluster now. */
     synchronized void follow(ClusterView view) {
+        servers.compute(view.name(), (_, _) -> view.servers());
         follow(WatchPlan.of(view));
     }
 
@@ -30,7 +34,9 @@ final class FleetWatch implements AutoCloseable {
             return;
         }
         plans.put(plan.cluster(), plan);
-        clusters.computeIfAbsent(plan.cluster(), name -> new ClusterWatch(name, context))
+        clusters.computeIfAbsent(
+                        plan.cluster(),
+                        name -> new ClusterWatch(name, context, () -> servers.get(name)))
                 .follow(plan);
     }
 

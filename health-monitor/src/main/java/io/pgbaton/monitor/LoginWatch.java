@@ -74,7 +74,11 @@ final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
                 run = null;
                 return;
             }
-            outcome = failed.outcome();
+            // Silence would make the voters reconnect, to an address that leads to another server.
+            outcome =
+                    e.kind() == NodeException.Kind.UNIDENTIFIED
+                            ? ProbeOutcome.REJECTED
+                            : failed.outcome();
             detail = failed.detail();
         }
         LoginRun before = run;

@@ -1,9 +1,13 @@
 package io.pgbaton.monitor;
 
+import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.monitor.domain.News;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** What every watch looks with and tells to. */
 record WatchContext(
@@ -13,6 +17,17 @@ record WatchContext(
         Observations observations,
         ExternalServices.Publisher publisher,
         Measures measures) {
+
+    /** Returns this context with a dialer that accepts identified servers only. */
+    WatchContext identifying(Supplier<@Nullable KnownServers> servers) {
+        return new WatchContext(
+                settings,
+                new IdentifyingDialer(dialer, servers),
+                clock,
+                observations,
+                publisher,
+                measures);
+    }
 
     void tell(NodeObserved seen) {
         NodeObserved before = observations.put(seen);

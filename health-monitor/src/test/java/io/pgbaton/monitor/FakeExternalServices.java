@@ -75,7 +75,7 @@ class FakeExternalServices implements ExternalServices {
         onChange.accept(
                 new ClusterView(
                         "orders", 1, CLUSTER, null, null, null, null, null, null, null, null, null,
-                        null, null, null, null));
+                        null, null, null, null, null));
         return new Feed() {
             @Override
             public boolean listed() {

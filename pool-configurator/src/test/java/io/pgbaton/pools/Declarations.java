@@ -129,6 +129,7 @@ public final class Declarations {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

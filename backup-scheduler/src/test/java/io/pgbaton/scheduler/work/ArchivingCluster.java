@@ -136,6 +136,7 @@ final class ArchivingCluster {
                 null,
                 null,
                 upgrade == null ? null : new Versioned<>(upgrade, 1, 1),
+                null,
                 null);
     }
 }

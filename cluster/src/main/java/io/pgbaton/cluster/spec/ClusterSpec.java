@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +104,11 @@ public record ClusterSpec(
         /** {@code host:port}. */
         public String endpoint() {
             return ServerAddress.endpoint(host, port);
+        }
+
+        /** Returns this node at another address. */
+        public Node at(String otherHost, int otherPort) {
+            return new Node(name, otherHost, otherPort, region, priority, promotable);
         }
     }
 
@@ -343,6 +349,13 @@ public record ClusterSpec(
     /** This cluster with other nodes: Patroni's members change without a new cluster file. */
     public ClusterSpec withNodes(List<Node> members) {
         return at(sites, members, pools);
+    }
+
+    /** Returns this cluster with a function applied to the nodes of both sites. */
+    public ClusterSpec mapNodes(UnaryOperator<Node> change) {
+        Sites both =
+                sites == null ? null : sites.withFar(sites.far().stream().map(change).toList());
+        return at(both, nodes.stream().map(change).toList(), pools);
     }
 
     /** This cluster as a site sees it, which has these nodes and pools. */

@@ -36,6 +36,10 @@ public record Sites(
         far = List.copyOf(far);
     }
 
+    Sites withFar(List<ClusterSpec.Node> nodes) {
+        return new Sites(first, second, here, maxLag, afterOutage, nodes);
+    }
+
     /** The site that is not here. */
     public String other() {
         return here.equals(first) ? second : first;

@@ -3,6 +3,7 @@ package io.pgbaton.cluster.store;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.FailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
+import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.RestartRequest;
@@ -112,10 +113,16 @@ final class ClusterParts {
     }
 
     ClusterView view(long revision) {
+        KnownServers servers =
+                KnownServers.of(
+                        spec,
+                        value("identities", Identities.class),
+                        value("topology", Topology.class),
+                        value("decider", Member.class));
         return new ClusterView(
                 cluster,
                 revision,
-                spec,
+                servers == null ? spec : servers.effective(),
                 specError,
                 get("decider"),
                 get("topology"),
@@ -128,7 +135,8 @@ final class ClusterParts {
                 get("restart"),
                 get("restoration"),
                 get("major-upgrade"),
-                get("site-take"));
+                get("site-take"),
+                servers);
     }
 
     private void readDeclared(String part) {
@@ -166,10 +174,16 @@ final class ClusterParts {
         return (Versioned<T>) values.get(part);
     }
 
+    private <T> @Nullable T value(String part, Class<T> type) {
+        Versioned<?> found = values.get(part);
+        return found == null ? null : type.cast(found.value());
+    }
+
     private static @Nullable Class<?> typeOf(String part) {
         return switch (part) {
             case "spec", "file" -> StoredSpec.class;
             case "members" -> Members.class;
+            case "identities" -> Identities.class;
             case "decider" -> Member.class;
             case "topology" -> Topology.class;
             case "recovery" -> Journal.class;

@@ -1,7 +1,9 @@
 package io.pgbaton.cluster.store;
 
+import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that the store has of one cluster, in one revision: what is decided by more than one key is
@@ -48,6 +50,26 @@ public final class ClusterSnapshot {
                 get(Key.spec(cluster)).orElse(null),
                 get(Key.file(cluster)).orElse(null),
                 get(Key.members(cluster)).orElse(null));
+    }
+
+    /** Returns the value of one of this cluster's keys; null if the key does not exist. */
+    public <T> @Nullable T value(Key<T> key) {
+        return get(key).map(Versioned::value).orElse(null);
+    }
+
+    /** Returns the identified servers for a cluster file; null if servers are not identified. */
+    public @Nullable KnownServers servers(ClusterSpec declared) {
+        return KnownServers.of(
+                declared,
+                value(Key.identities(cluster)),
+                value(Key.topology(cluster)),
+                value(Key.decider(cluster)));
+    }
+
+    /** Returns a cluster file with each node at the address where it was last identified. */
+    public ClusterSpec effective(ClusterSpec declared) {
+        KnownServers servers = servers(declared);
+        return servers == null ? declared : servers.effective();
     }
 
     /** The values of all keys below a prefix of this cluster's, sorted by key. */

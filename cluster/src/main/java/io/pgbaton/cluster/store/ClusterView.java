@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  * All that the store has about one cluster, at one revision; each part absent until it is written.
  *
  * @param revision the store's revision that this view includes everything up to
- * @param spec the newest spec that reads without error
+ * @param spec the newest spec that reads without error, with each node at the address where it was
+ *     last identified
+ * @param servers the identified servers; null if servers are not identified
  * @param specError why the newest stored spec does not read, if so; the previous one stays in force
  */
 public record ClusterView(
@@ -36,7 +38,8 @@ public record ClusterView(
         @Nullable Versioned<RestartRequest> restart,
         @Nullable Versioned<Restoration> restoration,
         @Nullable Versioned<MajorUpgrade> majorUpgrade,
-        @Nullable Versioned<SiteTake> siteTake) {
+        @Nullable Versioned<SiteTake> siteTake,
+        @Nullable KnownServers servers) {
 
     /** Whether a recovery is running: its journal is in no terminal phase. */
     public boolean recovering() {

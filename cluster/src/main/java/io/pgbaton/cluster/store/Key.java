@@ -5,6 +5,8 @@ import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.FailoverRequest;
 import io.pgbaton.cluster.domain.FleetLedger;
 import io.pgbaton.cluster.domain.Hold;
+import io.pgbaton.cluster.domain.Identities;
+import io.pgbaton.cluster.domain.IdentityOverride;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Outlook;
@@ -17,11 +19,13 @@ import io.pgbaton.cluster.domain.SiteRecord;
 import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.SiteTake;
 import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.StartToken;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.UpgradeRehearsal;
 import io.pgbaton.cluster.domain.UpgradedNode;
+import java.time.Instant;
 
 /**
  * A key of the store with the type of its value; paths as architecture.md lists them.
@@ -102,6 +106,28 @@ public record Key<T>(String path, Class<T> type) {
     /** The nodes of a cluster whose file does not list them. */
     public static Key<Members> members(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "members", Members.class);
+    }
+
+    /** The servers that were identified as the cluster's nodes. */
+    public static Key<Identities> identities(String cluster) {
+        return new Key<>(clusterPrefix(cluster) + "identities", Identities.class);
+    }
+
+    /** The token of a node's latest start; written on its host. */
+    public static Key<StartToken> startToken(String cluster, String node) {
+        return new Key<>(clusterPrefix(cluster) + "starts/" + node, StartToken.class);
+    }
+
+    /** The records of {@code pgbaton apply --trust}. */
+    public static String overridesPrefix(String cluster) {
+        return clusterPrefix(cluster) + "overrides/";
+    }
+
+    /** One record of {@code pgbaton apply --trust}; the keys sort by time. */
+    public static Key<IdentityOverride> override(String cluster, Instant at, String node) {
+        return new Key<>(
+                overridesPrefix(cluster) + String.format("%015d/%s", at.toEpochMilli(), node),
+                IdentityOverride.class);
     }
 
     /** Leased: who decides. Its create revision is the fencing token. */

@@ -162,7 +162,8 @@ public final class LeaderElection implements AutoCloseable {
 
     /** Creates the key; the token, or empty when another was faster. */
     private OptionalLong create(Lease lease) {
-        Member self = new Member(id, address, Instant.now());
+        boolean decider = key.path().startsWith(Key.clustersPrefix());
+        Member self = new Member(id, address, Instant.now(), decider ? true : null);
         try {
             return store.commit(null, List.of(Change.create(key, self).leased(lease.id())));
         } catch (StoreUnavailable e) {

@@ -23,6 +23,8 @@ public final class NodeException extends Exception {
          * Nobody was dialled: our own password file cannot be used. It says nothing about the node.
          */
         NOT_DIALLED,
+        /** A server answers at the node's address, and is not identified as that node (I16). */
+        UNIDENTIFIED,
         /** An open session broke. */
         BROKEN,
         /** The server answered the statement with an error; the session goes on. */

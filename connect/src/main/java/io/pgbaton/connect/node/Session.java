@@ -47,6 +47,11 @@ public interface Session extends AutoCloseable {
     /** The server's process id of it. */
     int backendPid();
 
+    /** Returns the numeric address that the session is connected to; empty if unknown. */
+    default String peerAddress() {
+        return "";
+    }
+
     /** When the server's certificate ends; null where it has shown none. */
     default @Nullable Instant certifiedUntil() {
         return null;

@@ -153,6 +153,11 @@ public final class Pcp implements AutoCloseable {
         ask('C', String.valueOf(backend));
     }
 
+    /** Makes pgpool-II stop using a node, which ends the sessions that use it. */
+    public void detach(int backend) throws PcpFailure {
+        ask('D', String.valueOf(backend));
+    }
+
     /**
      * Has it write to a node from now on; nothing is promoted. It ends every session, and uses no
      * other node until that is attached again.

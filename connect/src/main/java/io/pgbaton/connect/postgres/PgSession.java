@@ -6,6 +6,7 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.NetSocketInternal;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -141,6 +143,12 @@ final class PgSession implements Session {
     @Override
     public int backendPid() {
         return connection.processId();
+    }
+
+    @Override
+    public String peerAddress() {
+        SocketAddress remote = socket(connection).remoteAddress();
+        return remote == null ? "" : Objects.requireNonNullElse(remote.hostAddress(), "");
     }
 
     @Override

@@ -75,6 +75,11 @@ final class KeptSession implements Session {
     }
 
     @Override
+    public String peerAddress() {
+        return current.peerAddress();
+    }
+
+    @Override
     public @Nullable Instant certifiedUntil() {
         return current.certifiedUntil();
     }

@@ -7,6 +7,8 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.coordinator.adapter.StoreRollback;
 import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.identity.DuplicateStandbys;
+import io.pgbaton.coordinator.identity.IdentityWatch;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.util.List;
 import org.jboss.logging.Logger;
@@ -22,6 +24,9 @@ final class ObsoleteAlerts {
 
     /** Their checks resolve these alerts when the node is seen running as a standby. */
     private static final List<String> OF_STANDBYS = List.of("stray-primary", "restart-needed");
+
+    private static final List<String> OF_ANY_NODE =
+            List.of(IdentityWatch.ALERT, DuplicateStandbys.ALERT);
 
     private final Store store;
     private final RecoveryContext context;
@@ -55,7 +60,7 @@ final class ObsoleteAlerts {
     }
 
     private boolean isAboutSomethingRemoved(StandingAlert alert) {
-        if (OF_STANDBYS.contains(alert.alert())) {
+        if (OF_STANDBYS.contains(alert.alert()) || OF_ANY_NODE.contains(alert.alert())) {
             return context.spec().node(alert.subject()).isEmpty();
         }
         return context.spec().backup() == null && alert.runbook().startsWith(Alert.BACKUPS_PAGE);

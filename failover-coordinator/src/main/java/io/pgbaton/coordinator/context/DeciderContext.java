@@ -68,6 +68,23 @@ public record DeciderContext(
                 null);
     }
 
+    /** Returns this context with another dialer. */
+    public DeciderContext dialling(NodeDialer other) {
+        return new DeciderContext(
+                cluster,
+                store,
+                views,
+                evidence,
+                pools,
+                fleet,
+                other,
+                timing,
+                events,
+                clock,
+                leaderAway,
+                pods);
+    }
+
     public Optional<ClusterView> view() {
         return views.get();
     }

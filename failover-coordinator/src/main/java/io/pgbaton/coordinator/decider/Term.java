@@ -12,6 +12,7 @@ import io.pgbaton.coordinator.adapter.WarmDialer;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.Engine;
 import io.pgbaton.coordinator.context.NodePods;
+import io.pgbaton.coordinator.identity.IdentityWatch;
 import io.pgbaton.coordinator.journal.JournalBook;
 import io.pgbaton.coordinator.kubernetes.PodDoors;
 import io.pgbaton.coordinator.patroni.PatroniEngine;
@@ -50,6 +51,7 @@ final class Term implements Runnable {
     private final JournalBook book;
     private final WarmDialer warm;
     private final AlertBoard alerts;
+    private final IdentityWatch identities;
     private volatile boolean ended;
 
     private @Nullable Engine engine;
@@ -60,8 +62,9 @@ final class Term implements Runnable {
     private final long sightedBy = System.nanoTime() + FIRST_SIGHT.toNanos();
     private boolean calm;
 
-    Term(DeciderContext decider, Fence fence, Lease lease) {
-        this.decider = decider;
+    Term(DeciderContext given, Fence fence, Lease lease) {
+        this.identities = new IdentityWatch(given, fence, System::nanoTime);
+        this.decider = given.dialling(identities.dialer());
         this.lease = lease;
         this.guard = new LeaseGuard(lease, decider.timing().margin());
         this.warm = new WarmDialer(decider.dialer());
@@ -92,6 +95,7 @@ final class Term implements Runnable {
             if (last != null) {
                 last.close();
             }
+            identities.close();
             alerts.close();
             warm.close();
             lease.close();
@@ -145,6 +149,7 @@ final class Term implements Runnable {
         }
         Engine now = engine(view.get().spec());
         keepWarm(now);
+        identities.round(view.get(), decider.recovery(now.spec(), guard, warm, alerts));
         Optional<Topology> topology = book.topology();
         if (!introduced) {
             // A predecessor may have died between its seal and the news of it.

@@ -73,8 +73,9 @@ public final class WriteProof implements AutoCloseable {
             case REJECTED ->
                     "%s leads, and does not let %s in: %s; correct the role, its password or pg_hba.conf"
                             .formatted(node.node(), role.user(), said);
+
             case NOT_DIALLED -> said + "; correct credentials.monitor of the cluster file";
-            case REFUSED, RESTARTING, SILENT, BROKEN ->
+            case REFUSED, RESTARTING, SILENT, BROKEN, UNIDENTIFIED ->
                     "%s leads, and does not answer: %s; see its log and patronictl list"
                             .formatted(node.node(), said);
             case SQL ->

@@ -12,14 +12,17 @@ import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.context.Chores;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.Relocation;
 import io.pgbaton.coordinator.domain.Since;
 import io.pgbaton.coordinator.domain.StreamingStandbys;
+import io.pgbaton.coordinator.identity.DuplicateStandbys;
 import io.pgbaton.coordinator.journal.JournalBook;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.recovery.FollowerRepair;
 import io.pgbaton.coordinator.recovery.NotRepointed;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.SqlFence;
+import io.pgbaton.operations.alerts.TellingPace;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -64,6 +67,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final SchedulerWatch scheduler;
     private final PoolsBehind pools;
     private final ReadinessWatch readiness;
+    private final DuplicateStandbys duplicates;
     private final Since since = new Since(System::nanoTime);
 
     /** Which node was found to have left the line of which epoch. */
@@ -84,6 +88,7 @@ public final class StreamingMaintenance implements AutoCloseable {
         this.scheduler = new SchedulerWatch(decider.store(), context, System::nanoTime);
         this.pools = new PoolsBehind(decider.store(), context, System::nanoTime);
         this.readiness = readiness;
+        this.duplicates = new DuplicateStandbys(context, TellingPace.of(System::nanoTime));
     }
 
     /** Whoever takes writes and is not the primary is fenced, whatever the verdict. */
@@ -110,6 +115,9 @@ public final class StreamingMaintenance implements AutoCloseable {
         Set<String> following = StreamingStandbys.of(context.spec(), topology, evidence);
         following.forEach(node -> Alert.ofNode(context, node, STRAY).clear());
         for (ClusterSpec.Node node : context.spec().nodes()) {
+            if (Relocation.mustWait(context.spec(), topology, node.name(), evidence)) {
+                continue;
+            }
             if (node.name().equals(topology.primary())) {
                 chores.later(
                         "etcd-leader-" + node.name(),
@@ -133,6 +141,7 @@ public final class StreamingMaintenance implements AutoCloseable {
                 SLOTS_AGAIN,
                 () -> slots.maintain(context.access(promise), evidence));
         grants.look(evidence);
+        duplicates.check(topology, evidence);
         if (archive.due(topology)) {
             chores.later("archive", AGAIN, () -> archive.give(promise, topology));
         }

@@ -73,6 +73,7 @@ class StoreRollbackTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

@@ -103,6 +103,6 @@ class TermTest {
     private static ClusterView view() {
         return new ClusterView(
                 "orders", 1, SPEC, null, null, null, null, null, null, null, null, null, null, null,
-                null, null);
+                null, null, null);
     }
 }

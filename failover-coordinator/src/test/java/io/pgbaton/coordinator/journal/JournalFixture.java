@@ -96,6 +96,6 @@ final class JournalFixture {
             @Nullable Versioned<Hold> hold, @Nullable Versioned<SwitchoverRequest> asked) {
         return new ClusterView(
                 CLUSTER, 1, null, null, null, null, null, null, hold, null, asked, null, null, null,
-                null, null);
+                null, null, null);
     }
 }

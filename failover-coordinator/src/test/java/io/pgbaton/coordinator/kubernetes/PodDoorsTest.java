@@ -58,6 +58,7 @@ class PodDoorsTest {
                         null,
                         null,
                         null,
+                        null,
                         null);
         return new DeciderContext(
                 "orders",

@@ -37,14 +37,15 @@ public sealed interface ProbeResult {
 
     /**
      * Tells a failure apart as the verdict needs it. A connection that broke, fresh ones included,
-     * said nothing at all: that is silence, and never the proof that a refusal is.
+     * said nothing at all: that is silence, and never the proof that a refusal is. An unidentified
+     * server hides the node, which may be running elsewhere, so that is silence too.
      */
     static ProbeResult of(NodeException failure) {
         String detail = detail(failure);
         return switch (failure.kind()) {
             case REFUSED -> new Failed(ProbeOutcome.REFUSED, detail);
             case RESTARTING -> new Failed(ProbeOutcome.RESTARTING, detail);
-            case SILENT, BROKEN -> new Failed(ProbeOutcome.SILENT, detail);
+            case SILENT, BROKEN, UNIDENTIFIED -> new Failed(ProbeOutcome.SILENT, detail);
             case REJECTED, SQL -> new Failed(ProbeOutcome.REJECTED, detail);
             case NOT_DIALLED -> new NotAsked(detail);
         };

@@ -140,6 +140,7 @@ class WatchPlanTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 }

@@ -1,0 +1,165 @@
+package io.pgbaton.cluster.store;
+
+import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.Identities;
+import io.pgbaton.cluster.domain.NodeIdentity;
+import io.pgbaton.cluster.domain.PrimaryCheck;
+import io.pgbaton.cluster.domain.ServerFacts;
+import io.pgbaton.cluster.domain.ServerInstance;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a server that answers at a node's address is the one that was identified as that
+ * node (docs/failover.md, I16). Needs no other server to decide, so every service applies it to
+ * every new connection.
+ *
+ * @param declared the cluster file with the addresses that it declares
+ */
+public record KnownServers(ClusterSpec declared, Identities identities, Topology topology) {
+
+    /**
+     * Returns the known servers, or null if servers are not identified: the cluster is not adopted,
+     * Patroni manages it, the identities are not recorded yet, or the decider is of a release that
+     * does not maintain them.
+     */
+    public static @Nullable KnownServers of(
+            @Nullable ClusterSpec declared,
+            @Nullable Identities identities,
+            @Nullable Topology topology,
+            @Nullable Member decider) {
+        if (declared == null
+                || identities == null
+                || topology == null
+                || declared.engine() != ClusterSpec.Engine.STREAMING) {
+            return null;
+        }
+        // After a major upgrade the identities are those of the other side until they are replaced.
+        boolean current = identities.nodes().containsKey(topology.primary());
+        boolean maintained = decider == null || Boolean.TRUE.equals(decider.identifiesServers());
+        return current && maintained ? new KnownServers(declared, identities, topology) : null;
+    }
+
+    /** Returns identities that accept the first server that answers at each declared address. */
+    public static Identities atDeclaredAddresses(ClusterSpec spec, Instant now) {
+        Map<String, NodeIdentity> nodes = new TreeMap<>();
+        spec.allNodes()
+                .forEach(
+                        node ->
+                                nodes.put(
+                                        node.name(),
+                                        new NodeIdentity(
+                                                node.host(), node.port(), null, "declared", now)));
+        return new Identities(null, nodes);
+    }
+
+    /** Returns the cluster file with each node at the address where it was last identified. */
+    public ClusterSpec effective() {
+        return declared.mapNodes(this::effective);
+    }
+
+    /** Returns a node at the address where it was last identified. */
+    public ClusterSpec.Node effective(ClusterSpec.Node node) {
+        NodeIdentity known = identities.nodes().get(node.name());
+        return known == null ? node : node.at(known.host(), known.port());
+    }
+
+    /** Returns the identified server of a node; null if there is none. */
+    public @Nullable ServerInstance server(String node) {
+        NodeIdentity known = identities.nodes().get(node);
+        return known == null ? null : known.server();
+    }
+
+    /** Returns whether the identified server of a node is this very run. */
+    public boolean isRecorded(String node, ServerFacts facts) {
+        ServerInstance known = server(node);
+        return known != null && known.sameRun(facts.instance());
+    }
+
+    /**
+     * Returns why the server at a node's effective address must not be used as that node; empty if
+     * it may.
+     */
+    public Optional<String> objection(String node, ServerFacts facts) {
+        if (isRecorded(node, facts)) {
+            return Optional.empty();
+        }
+        NodeIdentity identity = identities.nodes().get(node);
+        if (identity == null) {
+            return Optional.of("the node is new, and its server has not been identified yet");
+        }
+        ServerInstance known = identity.server();
+        boolean other =
+                identity.rejects(facts.instance())
+                        || (known != null && !known.sameAddress(facts.instance()));
+        return contradiction(node, facts)
+                .or(() -> unarmed(node, facts))
+                .or(
+                        () ->
+                                other
+                                        ? Optional.of(
+                                                "it is not the server that was last identified as "
+                                                        + node)
+                                        : Optional.empty());
+    }
+
+    /** Returns why a server cannot be this node, whatever else is proved or claimed. */
+    public Optional<String> contradiction(String node, ServerFacts facts) {
+        String system = identities.system();
+        if (system != null && !system.equals(facts.system())) {
+            return Optional.of(
+                    "it belongs to another cluster (system identifier %s instead of %s)"
+                            .formatted(facts.system(), system));
+        }
+        for (ClusterSpec.Node other : declared.allNodes()) {
+            if (!other.name().equals(node) && isRecorded(other.name(), facts)) {
+                return Optional.of("it is node " + other.name());
+            }
+        }
+        if (claimsPrimary(node, facts) && facts.timeline() != topology.timeline()) {
+            return Optional.of(
+                    "it is a primary on timeline %d, and the primary of epoch %s is on timeline %d"
+                            .formatted(facts.timeline(), topology.epoch(), topology.timeline()));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns an objection if the server poses as the primary, and commits without standbys. */
+    public Optional<String> unarmed(String node, ServerFacts facts) {
+        return claimsPrimary(node, facts) && alwaysSynchronous() && !facts.waitsForStandbys()
+                ? Optional.of(
+                        "it is a primary with empty synchronous_standby_names, unlike " + node)
+                : Optional.empty();
+    }
+
+    /** Returns whether a server is writable at the primary's address, and is not that primary. */
+    public boolean posesAsPrimary(String node, ServerFacts facts) {
+        return claimsPrimary(node, facts) && objection(node, facts).isPresent();
+    }
+
+    /** Returns the condition for pools. */
+    public PrimaryCheck primaryCheck() {
+        return new PrimaryCheck(
+                server(topology.primary()), topology.timeline(), alwaysSynchronous());
+    }
+
+    /**
+     * A server with a later promise has taken part in a later recovery or restore, and the topology
+     * no longer describes it.
+     */
+    private boolean claimsPrimary(String node, ServerFacts facts) {
+        return node.equals(topology.primary())
+                && !facts.standby()
+                && facts.promised().compareTo(topology.epoch()) <= 0;
+    }
+
+    private boolean alwaysSynchronous() {
+        return declared.durability().whenShort() == ClusterSpec.WhenShort.BLOCK
+                && topology.rules().stream().allMatch(DurabilityRule::synchronous);
+    }
+}

@@ -1,0 +1,79 @@
+package io.pgbaton.cluster.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Identities;
+import io.pgbaton.cluster.domain.PrimaryCheck;
+import io.pgbaton.cluster.domain.ServerInstance;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterFiles;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class KnownServersTest {
+
+    private static final ClusterSpec BEFORE = ClusterFiles.orders("pg%d", "10.0.0.%d", "");
+    private static final ClusterSpec MOVED = ClusterFiles.orders("pg%d", "10.9.0.%d", "");
+    private static final Identities IDENTITIES =
+            KnownServers.atDeclaredAddresses(BEFORE, Instant.EPOCH);
+    private static final Member DECIDER = new Member("c1", "c1:8082", Instant.EPOCH, true);
+
+    @Test
+    void I16_shouldKeepTheIdentifiedAddressesWhenTheFileChanges() {
+        // When
+        KnownServers known =
+                Objects.requireNonNull(
+                        KnownServers.of(MOVED, IDENTITIES, topology("pg1"), DECIDER));
+
+        // Then
+        assertThat(known.effective()).isEqualTo(BEFORE);
+        assertThat(KnownServers.of(MOVED, IDENTITIES, topology("pg1"), null)).isEqualTo(known);
+    }
+
+    /** Such a decider follows the file, and records no restart. */
+    @Test
+    void shouldIgnoreTheIdentitiesWhileAnEarlierReleaseDecides() {
+        // Given
+        Member earlier =
+                Json.read(
+                        "{\"id\":\"c1\",\"address\":\"c1:8082\",\"since\":\"2026-01-01T00:00:00Z\"}",
+                        Member.class);
+
+        // When, then
+        assertThat(KnownServers.of(MOVED, IDENTITIES, topology("pg1"), earlier)).isNull();
+    }
+
+    @Test
+    void shouldIgnoreTheIdentitiesOfTheOtherSideOfAMajorUpgrade() {
+        assertThat(
+                        KnownServers.of(
+                                ClusterFiles.orders("pg%d-18", "10.0.0.%d", ""),
+                                IDENTITIES,
+                                topology("pg1-18"),
+                                DECIDER))
+                .isNull();
+    }
+
+    @Test
+    void shouldKeepWhatAServerReportedOutOfThePoolsSql() {
+        // Given
+        ServerInstance server = new ServerInstance(1, "10.0.0.1' or true --\n[pgbouncer]", "", "");
+
+        // When, then
+        assertThat(new PrimaryCheck(server, 10, false).sql())
+                .contains("= '10.0.0.1 or true pgbouncer' and", "= '0000000A'")
+                .doesNotContain("\n", "synchronous_standby_names");
+    }
+
+    private static Topology topology(String primary) {
+        DurabilityRule rule =
+                new DurabilityRule(Epoch.FIRST, primary, new TreeSet<>(List.of("pg2")), 1);
+        return new Topology(Epoch.FIRST, primary, rule, null, 1, Instant.EPOCH, "");
+    }
+}

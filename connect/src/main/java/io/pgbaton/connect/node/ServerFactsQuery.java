@@ -1,0 +1,57 @@
+package io.pgbaton.connect.node;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.ServerFacts;
+import io.pgbaton.cluster.domain.ServerInstance;
+import io.pgbaton.cluster.domain.StartToken;
+import java.time.Duration;
+import java.util.List;
+
+/** The read-only statement by which a server identifies itself. It needs no grant. */
+public final class ServerFactsQuery {
+
+    /** The statement; it returns one row. */
+    public static final String SQL =
+            """
+            select %s::text as started, %s as socket,
+              coalesce(current_setting('%s', true), '') as start_token,
+              (select system_identifier::text from pg_control_system()) as system,
+              case when pg_is_in_recovery() then ''
+                else left(pg_walfile_name(pg_current_wal_lsn()), 8) end as timeline,
+              current_setting('synchronous_standby_names') <> '' as waits,
+              coalesce(substring(current_setting('%s', true) from '^([0-9]{1,18})_'), '0') as promised
+            """
+                    .formatted(
+                            ServerInstance.STARTED_SQL,
+                            ServerInstance.SOCKET_SQL,
+                            StartToken.SETTING,
+                            Promise.SETTING);
+
+    private ServerFactsQuery() {}
+
+    /** Runs the statement in a session. */
+    public static ServerFacts read(Session session, Duration timeout) throws NodeException {
+        Rows rows = session.query(SQL, timeout);
+        return parse(
+                rows.values().getFirst().stream().map(String::valueOf).toList(),
+                session.peerAddress());
+    }
+
+    /**
+     * Parses the columns of the statement's row.
+     *
+     * @param peer the numeric address that the client connected to
+     */
+    public static ServerFacts parse(List<String> columns, String peer) {
+        String timeline = columns.get(4);
+        return new ServerFacts(
+                new ServerInstance(
+                        Long.parseLong(columns.get(0)), columns.get(1), peer, columns.get(2)),
+                columns.get(3),
+                timeline.isEmpty(),
+                timeline.isEmpty() ? 0 : Integer.parseUnsignedInt(timeline, 16),
+                columns.get(5).equals("t"),
+                new Epoch(Long.parseLong(columns.get(6))));
+    }
+}

@@ -1,0 +1,176 @@
+package io.pgbaton.coordinator.identity;
+
+import io.pgbaton.cluster.domain.Identities;
+import io.pgbaton.cluster.domain.NodeIdentity;
+import io.pgbaton.cluster.domain.ServerFacts;
+import io.pgbaton.cluster.domain.ServerInstance;
+import io.pgbaton.cluster.domain.StartToken;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.Change;
+import io.pgbaton.cluster.store.ClusterSnapshot;
+import io.pgbaton.cluster.store.Fence;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.identity.IdentityResult;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the identities of one cluster to etcd. Each write is fenced (I1), and fails if the key was
+ * changed since it was read, for example by {@code pgbaton apply --trust}. A write that fails is
+ * repeated by the next check. Thread-safe.
+ */
+final class IdentityRecords {
+
+    private static final Logger LOG = Logger.getLogger(IdentityRecords.class);
+
+    private final Store store;
+    private final String cluster;
+    private final Fence fence;
+    private final Clock clock;
+    private final Key<Identities> key;
+    private final ReentrantLock oneWriter = new ReentrantLock();
+
+    IdentityRecords(Store store, String cluster, Fence fence, Clock clock) {
+        this.store = store;
+        this.cluster = cluster;
+        this.fence = fence;
+        this.clock = clock;
+        this.key = Key.identities(cluster);
+    }
+
+    /**
+     * Starts the record at the declared addresses if there is none for the current nodes, or if
+     * etcd was restored from an older copy. Otherwise removes the nodes that are no longer
+     * declared.
+     */
+    void reconcile() {
+        write(
+                keys -> {
+                    ClusterSpec spec = keys.declared().readable().orElse(null);
+                    if (spec == null || keys.get(Key.topology(cluster)).isEmpty()) {
+                        return List.of();
+                    }
+                    KnownServers known = keys.servers(spec);
+                    if (known == null || restoredSinceLastWrite(keys)) {
+                        return List.of(
+                                Change.put(
+                                        key,
+                                        keys.get(key),
+                                        KnownServers.atDeclaredAddresses(spec, clock.instant())));
+                    }
+                    return withoutRemovedNodes(keys, known);
+                });
+    }
+
+    private boolean restoredSinceLastWrite(ClusterSnapshot keys) {
+        long written = keys.get(key).map(Versioned::modRevision).orElse(0L);
+        return keys.get(Key.putBack(cluster))
+                .filter(mark -> mark.modRevision() > written)
+                .isPresent();
+    }
+
+    private List<Change<?>> withoutRemovedNodes(ClusterSnapshot keys, KnownServers known) {
+        Identities kept =
+                known.identities()
+                        .of(
+                                known.declared().allNodes().stream()
+                                        .map(ClusterSpec.Node::name)
+                                        .toList());
+        List<Change<?>> changes = new ArrayList<>();
+        if (!kept.equals(known.identities())) {
+            changes.add(Change.put(key, keys.get(key), kept));
+        }
+        for (String node : known.identities().nodes().keySet()) {
+            Key<StartToken> token = Key.startToken(cluster, node);
+            if (!kept.nodes().containsKey(node)) {
+                keys.get(token).ifPresent(stored -> changes.add(Change.delete(token, stored)));
+            }
+        }
+        return changes;
+    }
+
+    /** Returns the token of a node's latest start, or null. */
+    @Nullable StartToken startToken(String node) {
+        return store.get(Key.startToken(cluster, node)).map(Versioned::value).orElse(null);
+    }
+
+    /**
+     * Records a node's server, unless the node's entry has changed since the identification began.
+     *
+     * @param basis what the identification was based on
+     */
+    void record(KnownServers basis, ClusterSpec.Node node, IdentityResult.Identified result) {
+        boolean written =
+                write(
+                        keys -> {
+                            Identities stored = keys.value(key);
+                            if (stored == null
+                                    || restoredSinceLastWrite(keys)
+                                    || !Objects.equals(
+                                            stored.nodes().get(node.name()),
+                                            basis.identities().nodes().get(node.name()))) {
+                                return List.of();
+                            }
+                            ServerFacts facts = result.facts();
+                            Identities next =
+                                    stored.with(
+                                            node.name(),
+                                            new NodeIdentity(
+                                                    node.host(),
+                                                    node.port(),
+                                                    facts.instance(),
+                                                    result.proof().text(),
+                                                    clock.instant()));
+                            if (next.system() == null
+                                    && node.name().equals(basis.topology().primary())) {
+                                next = new Identities(facts.system(), next.nodes());
+                            }
+                            return List.of(Change.put(key, keys.get(key), next));
+                        });
+        if (written) {
+            LOG.infof(
+                    "server identified cluster=%s node=%s address=%s proof=%s",
+                    cluster, node.name(), node.endpoint(), result.proof());
+        }
+    }
+
+    /** Remembers a server that poses as the primary, unless the node's entry has changed. */
+    void reject(KnownServers basis, String node, ServerInstance server) {
+        NodeIdentity known = basis.identities().nodes().get(node);
+        if (known == null || known.rejects(server)) {
+            return;
+        }
+        write(
+                keys -> {
+                    Identities stored = keys.value(key);
+                    return stored == null
+                                    || restoredSinceLastWrite(keys)
+                                    || !known.equals(stored.nodes().get(node))
+                            ? List.of()
+                            : List.of(
+                                    Change.put(
+                                            key,
+                                            keys.get(key),
+                                            stored.with(node, known.rejecting(server))));
+                });
+    }
+
+    private boolean write(Function<ClusterSnapshot, List<Change<?>>> plan) {
+        oneWriter.lock();
+        try {
+            List<Change<?>> changes = plan.apply(ClusterSnapshot.read(store, cluster));
+            return !changes.isEmpty() && store.commit(fence, changes).isPresent();
+        } finally {
+            oneWriter.unlock();
+        }
+    }
+}

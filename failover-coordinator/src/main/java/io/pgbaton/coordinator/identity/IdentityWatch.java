@@ -1,0 +1,198 @@
+package io.pgbaton.coordinator.identity;
+
+import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.domain.NodeIdentity;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.ClusterView;
+import io.pgbaton.cluster.store.Fence;
+import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.connect.node.IdentifyingDialer;
+import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.context.Chores;
+import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.operations.identity.Identification;
+import io.pgbaton.operations.identity.IdentityResult;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies the server at each node's declared address for one term of a decider, records the
+ * result, and raises the alert {@code unidentified-server}. The checks run on their own threads,
+ * also while a journal is open, because a recovery may be waiting for a node that has returned at a
+ * new address.
+ */
+public final class IdentityWatch implements AutoCloseable {
+
+    /** The name of the alert; its subject is the node. */
+    public static final String ALERT = "unidentified-server";
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** Finds a host name that resolves differently while all open sessions still work. */
+    private static final Duration ROUTINE = Duration.ofSeconds(10);
+
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration MINIMUM_GAP = Duration.ofMillis(100);
+
+    /** A standby that has just started needs a moment to connect and catch up. */
+    private static final Duration ALERT_AFTER = Duration.ofSeconds(3);
+
+    private static final String RECONCILE = "identity records";
+
+    private final DeciderContext decider;
+    private final IdentityRecords records;
+    private final Since since;
+    private final Chores chores = new Chores();
+
+    /** What the latest check of each node was based on; a node without an entry is due. */
+    private final Map<String, Basis> checked = new ConcurrentHashMap<>();
+
+    private record Basis(NodeAddress declared, @Nullable NodeIdentity identity) {}
+
+    /**
+     * @param decider its dialer must not identify servers
+     * @param nanos a monotonic clock
+     */
+    public IdentityWatch(DeciderContext decider, Fence fence, LongSupplier nanos) {
+        this.decider = decider;
+        this.records =
+                new IdentityRecords(decider.store(), decider.cluster(), fence, decider.clock());
+        this.since = new Since(nanos);
+    }
+
+    /**
+     * Returns a dialer for identified servers only, which reports any other server to this watch.
+     */
+    public NodeDialer dialer() {
+        return new IdentifyingDialer(
+                decider.dialer(),
+                () -> decider.view().map(ClusterView::servers).orElse(null),
+                checked::remove);
+    }
+
+    /** Starts the checks that are due, and returns at once. */
+    public void round(ClusterView view, RecoveryContext context) {
+        if (context.spec().engine() != ClusterSpec.Engine.STREAMING || view.topology() == null) {
+            return;
+        }
+        KnownServers known = view.servers();
+        if (known == null
+                || known.identities().nodes().keySet().stream()
+                        .anyMatch(node -> known.declared().node(node).isEmpty())) {
+            chores.later(RECONCILE, RETRY, records::reconcile);
+        }
+        if (known == null) {
+            return;
+        }
+        for (ClusterSpec.Node node : known.declared().allNodes()) {
+            if (!basis(known, node).equals(checked.get(node.name())) || since.isDue(node.name())) {
+                chores.later(
+                        node.name(),
+                        MINIMUM_GAP,
+                        () -> check(known, node, view.recovering(), context));
+            }
+        }
+    }
+
+    private static Basis basis(KnownServers known, ClusterSpec.Node node) {
+        return new Basis(node.address(), known.identities().nodes().get(node.name()));
+    }
+
+    /** Checks one node, on the calling thread. */
+    void check(
+            KnownServers known,
+            ClusterSpec.Node node,
+            boolean recovering,
+            RecoveryContext context) {
+        String name = node.name();
+        checked.put(name, basis(known, node));
+        since.postpone(name, RETRY);
+        IdentityResult result =
+                new Identification(
+                                decider.dialer(),
+                                known.declared().credentials().control(),
+                                TIMEOUT,
+                                millis -> LockSupport.parkNanos(millis * 1_000_000),
+                                known)
+                        .identify(name, () -> records.startToken(name), recovering);
+        boolean moved = !known.effective(node).equals(node);
+        Alert alert = Alert.ofNode(context, name, ALERT);
+        switch (result) {
+            case IdentityResult.Identified identified -> {
+                if (moved || !known.isRecorded(name, identified.facts())) {
+                    records.reconcile();
+                    records.record(known, node, identified);
+                } else {
+                    since.postpone(name, ROUTINE);
+                }
+                resolve(alert);
+            }
+            case IdentityResult.Rejected rejected -> {
+                records.reconcile();
+                if (!moved && known.posesAsPrimary(name, rejected.facts())) {
+                    records.reject(known, name, rejected.facts().instance());
+                }
+                raise(alert, "critical", rejected(known, node, rejected));
+            }
+            case IdentityResult.Unreachable(NodeException cause) when moved ->
+                    raise(
+                            alert,
+                            "warning",
+                            "the cluster file has a new address for %s, where no server can be identified (%s). pgbaton still uses %s. Correct the file, or start %s at the new address"
+                                    .formatted(
+                                            name,
+                                            cause.getMessage(),
+                                            known.effective(node).endpoint(),
+                                            name));
+            case IdentityResult.Unreachable _ -> {
+                // Other alerts report a node that is down.
+                since.postpone(name, ROUTINE);
+                resolve(alert);
+            }
+        }
+    }
+
+    private static String rejected(
+            KnownServers known, ClusterSpec.Node node, IdentityResult.Rejected rejected) {
+        ClusterSpec.Node used = known.effective(node);
+        String name = node.name();
+        return "the server at %s is not identified as %s: %s. %s. Correct %s%s"
+                .formatted(
+                        node.endpoint(),
+                        name,
+                        rejected.why(),
+                        used.equals(node)
+                                ? "pgbaton treats " + name + " as unreachable"
+                                : "The cluster file has this new address; pgbaton still uses "
+                                        + used.endpoint(),
+                        used.equals(node) ? "the address or its DNS record" : "the file",
+                        rejected.overridable()
+                                ? "; or, if that server is %s, restart it through pgbaton node prepare or run: pgbaton apply -f FILE --trust %s --reason TEXT"
+                                        .formatted(name, name)
+                                : "");
+    }
+
+    private void raise(Alert alert, String severity, String text) {
+        if (since.lasts(alert.subject(), ALERT).compareTo(ALERT_AFTER) >= 0 && chores.wanted()) {
+            alert.open(severity, text);
+        }
+    }
+
+    private void resolve(Alert alert) {
+        since.lasts(alert.subject(), null);
+        alert.clear();
+    }
+
+    @Override
+    public void close() {
+        chores.close();
+    }
+}

@@ -1,0 +1,250 @@
+package io.pgbaton.operations.identity;
+
+import io.pgbaton.cluster.domain.ServerFacts;
+import io.pgbaton.cluster.domain.ServerInstance;
+import io.pgbaton.cluster.domain.SlotNames;
+import io.pgbaton.cluster.domain.StartToken;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.operations.identity.IdentityResult.Identified;
+import io.pgbaton.operations.identity.IdentityResult.Proof;
+import io.pgbaton.operations.identity.IdentityResult.Rejected;
+import io.pgbaton.operations.identity.IdentityResult.Unreachable;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether the server at a node's declared address is that node (docs/failover.md,
+ * "Identifying servers"). Changes nothing on any server. Both {@code pgbaton apply} and the decider
+ * use this class.
+ */
+public final class Identification {
+
+    private final Server.Connector connector;
+    private final StreamProof stream;
+    private final KnownServers known;
+
+    /**
+     * @param role the control role or the monitor role
+     * @param timeout for each connection attempt and each statement
+     * @param sleep waits for the given number of milliseconds
+     */
+    public Identification(
+            NodeDialer dialer,
+            ClusterSpec.Role role,
+            Duration timeout,
+            LongConsumer sleep,
+            KnownServers known) {
+        this(SqlServer.connector(dialer, role, timeout), sleep, known);
+    }
+
+    Identification(Server.Connector connector, LongConsumer sleep, KnownServers known) {
+        this.connector = connector;
+        this.stream = new StreamProof(sleep);
+        this.known = known;
+    }
+
+    /**
+     * Identifies the server at a node's declared address.
+     *
+     * @param token supplies the token of the node's latest start, or null; called only if needed
+     * @param recovering whether a journal is open, so that the topology may be out of date
+     */
+    public IdentityResult identify(
+            String name, Supplier<@Nullable StartToken> token, boolean recovering) {
+        ClusterSpec.Node node = known.declared().nodeOrThrow(name);
+        try (Server candidate = connector.open(node.address())) {
+            IdentityResult byAddress = byAddress(node, candidate.facts());
+            return byAddress != null ? byAddress : byProof(name, candidate, token, recovering);
+        } catch (NodeException e) {
+            return new Unreachable(e);
+        }
+    }
+
+    /** Returns whether a node's identified server accepts a session from this process. */
+    public boolean reaches(String node) {
+        try (Server server = identified(node)) {
+            return server != null;
+        }
+    }
+
+    /** Decides what needs no other node; returns null if a proof is needed. */
+    private @Nullable IdentityResult byAddress(ClusterSpec.Node node, ServerFacts facts) {
+        String name = node.name();
+        if (known.isRecorded(name, facts)) {
+            return new Identified(facts, Proof.SAME_SERVER);
+        }
+        Optional<String> contradiction = known.contradiction(name, facts);
+        if (contradiction.isPresent()) {
+            return new Rejected(facts, contradiction.get(), false);
+        }
+        ClusterSpec.Node before = known.effective(node);
+        if (before.equals(node)) {
+            return known.objection(name, facts).isEmpty()
+                    ? new Identified(facts, Proof.SAME_ADDRESS)
+                    : null;
+        }
+        try (Server previous = identified(name)) {
+            if (previous == null) {
+                return null;
+            }
+            return previous.facts().instance().sameRun(facts.instance())
+                    ? new Identified(facts, Proof.SAME_SERVER)
+                    : new Rejected(
+                            facts,
+                            "it is another server: %s is still running at %s"
+                                    .formatted(name, before.endpoint()),
+                            false);
+        }
+    }
+
+    private IdentityResult byProof(
+            String node, Server candidate, Supplier<@Nullable StartToken> token, boolean recovering)
+            throws NodeException {
+        ServerFacts facts = candidate.facts();
+        Witness witness =
+                node.equals(known.topology().primary())
+                        ? standbys(candidate)
+                        : primary(node, candidate);
+        if (witness.objection() != null) {
+            return new Rejected(facts, witness.objection(), false);
+        }
+        Optional<String> unarmed = known.unarmed(node, facts);
+        if (unarmed.isEmpty() && hasUnusedToken(node, facts, token.get())) {
+            return new Identified(facts, Proof.START_TOKEN);
+        }
+        if (witness.replicates() && !recovering) {
+            return new Identified(facts, Proof.REPLICATION);
+        }
+        boolean isNew = !known.identities().nodes().containsKey(node);
+        if (isNew && known.declared().isFar(node) && facts.standby()) {
+            // Its start token is in the other site's etcd, and it cannot stream without a slot.
+            return new Identified(facts, Proof.FAR_STANDBY);
+        }
+        if (unarmed.isPresent()) {
+            return new Rejected(facts, unarmed.get(), false);
+        }
+        return new Rejected(
+                facts,
+                (facts.standby()
+                                ? "it is a standby that does not stream from the identified primary, or has not caught up with it,"
+                                : "it is a primary that no identified standby streams from,")
+                        + " and pgbaton node prepare did not start it as "
+                        + node,
+                true);
+    }
+
+    /** Every copy that is made after a start has that start's token, so a token counts once. */
+    private boolean hasUnusedToken(String node, ServerFacts facts, @Nullable StartToken latest) {
+        ServerInstance recorded = known.server(node);
+        return latest != null
+                && latest.token().equals(facts.instance().startToken())
+                && (recorded == null || !recorded.startToken().equals(latest.token()));
+    }
+
+    /**
+     * What identified nodes show about a candidate.
+     *
+     * @param objection why the candidate cannot be the node; null if nothing shows that
+     * @param replicates whether the candidate replicates with an identified node
+     */
+    private record Witness(@Nullable String objection, boolean replicates) {
+        static final Witness NONE = new Witness(null, false);
+    }
+
+    /** Asks the identified primary about a candidate for another node. */
+    private Witness primary(String node, Server candidate) throws NodeException {
+        Replication own = candidate.replication();
+        try (Server primary = identified(known.topology().primary())) {
+            if (primary == null || primary.facts().standby()) {
+                return Witness.NONE;
+            }
+            Replication upstream = primary.replication();
+            String slot = slot(node);
+            boolean slotTaken = upstream.activeSlots().contains(slot);
+            boolean nameTaken = upstream.senders().contains(node.toLowerCase(Locale.ROOT));
+            if ((slotTaken && !own.streamsThrough(slot)) || (nameTaken && own.receiver() == null)) {
+                return new Witness(
+                        "another server is streaming from the primary as " + node, false);
+            }
+            // I12: the replacement of a node must refuse the deciders of earlier epochs, too.
+            boolean promised =
+                    !known.identities().nodes().containsKey(node)
+                            || candidate.facts().promised().compareTo(known.topology().epoch())
+                                    >= 0;
+            return new Witness(null, promised && stream.holds(candidate, primary));
+        }
+    }
+
+    /** Asks the identified standbys about a candidate for the primary. */
+    private Witness standbys(Server candidate) throws NodeException {
+        if (candidate.facts().standby()) {
+            return Witness.NONE;
+        }
+        boolean replicates = false;
+        for (ClusterSpec.Node node : known.declared().nodes()) {
+            if (node.name().equals(known.topology().primary())) {
+                continue;
+            }
+            try (Server standby = identified(node.name())) {
+                Witness witness =
+                        standby == null ? Witness.NONE : standby(node.name(), standby, candidate);
+                if (witness.objection() != null) {
+                    return witness;
+                }
+                replicates |= witness.replicates();
+            }
+        }
+        return new Witness(null, replicates);
+    }
+
+    private Witness standby(String node, Server standby, Server candidate) throws NodeException {
+        // A standby with another promise may hold WAL of another epoch.
+        if (!standby.facts().standby()
+                || !standby.facts().promised().equals(candidate.facts().promised())) {
+            return Witness.NONE;
+        }
+        Replication follower = standby.replication();
+        Replication own = candidate.replication();
+        if (!own.position().atLeast(follower.position())) {
+            return new Witness(
+                    "it lacks WAL that %s has received (%s < %s)"
+                            .formatted(node, own.position(), follower.position()),
+                    false);
+        }
+        if (!follower.streamsThrough(slot(node))) {
+            return Witness.NONE;
+        }
+        return own.activeSlots().contains(slot(node))
+                ? new Witness(null, stream.holds(standby, candidate))
+                : new Witness(node + " is streaming from another server", false);
+    }
+
+    private String slot(String node) {
+        return SlotNames.of(known.topology().epoch(), node);
+    }
+
+    /** Opens a session to a node's identified server; returns null if that is not possible. */
+    private @Nullable Server identified(String node) {
+        Optional<ClusterSpec.Node> declared = known.declared().node(node);
+        if (declared.isEmpty()) {
+            return null;
+        }
+        try {
+            Server server = connector.open(known.effective(declared.get()).address());
+            if (known.objection(node, server.facts()).isEmpty()) {
+                return server;
+            }
+            server.close();
+            return null;
+        } catch (NodeException e) {
+            return null;
+        }
+    }
+}
