@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -232,6 +233,48 @@ class CounterexamplesTest {
                 WorldSetup.of(5, 2).voters("v", "w", "x"),
                 CounterexamplesTest::twoPromotions,
                 Fix.MARKERS_COMPARED);
+    }
+
+    /** V12: x alone has a commit, and an old copy of x answers at its address. */
+    @Test
+    void I16_shouldNotTakeACopyForTheNode() {
+        lostWithout(
+                WorldSetup.of(4, 1).withCopies(),
+                scenario -> {
+                    flushedByXAlone(scenario).event(Move.Event.COMMITS, "p").run();
+                    scenario.event(Move.Event.KILLED, "p").redirect("x");
+                    scenario.begin(Task.What.RECOVER, "").until(RecoveryPhase.PROMOTING);
+                    scenario.release().run();
+                },
+                Fix.SERVERS_IDENTIFIED);
+    }
+
+    /** V13: w has the marker of v, and y and z have a commit that x acknowledged before its own. */
+    @Test
+    void I5_shouldNotPreferTheMarkerOfASupersededCandidate() {
+        // Given
+        Scenario off = twoLostCandidates(WorldSetup.of(6, 3).without(Fix.BRANCHES_COMPARED));
+        Scenario on = twoLostCandidates(WorldSetup.of(6, 3));
+
+        // When
+        Healing.End without = off.healed("v", "x");
+        Healing.End with = on.healed("v", "x");
+
+        // Then
+        assertThat(without.world().violation).as(off.told()).contains("on different lines");
+        assertThat(with.world().violation).as(on.told()).isNull();
+        assertThat(with.serves()).as(on.told() + with.steps()).isTrue();
+    }
+
+    private static Scenario twoLostCandidates(WorldSetup setup) {
+        Scenario scenario = Scenario.in(setup).event(Move.Event.KILLED, "p");
+        List.of("x", "y", "z").forEach(node -> scenario.hold("flushes the next record: " + node));
+        scenario.tries(Task.What.RECOVER).run();
+        scenario.event(Move.Event.KILLED, "v").event(Move.Event.KILLED, "w").release();
+        scenario.hold("insert into").tries(Task.What.ABANDON).run();
+        scenario.event(Move.Event.COMMITS, "x").run();
+        scenario.event(Move.Event.KILLED, "x").deposed(RunningTask.State.STOPPED).release();
+        return scenario.event(Move.Event.STARTS, "w").tries(Task.What.ABANDON).run();
     }
 
     /**

@@ -38,6 +38,10 @@ enum Fix {
     MAJORITY,
     /** V11: the same line by epoch markers, not by numbers alone. */
     MARKERS_COMPARED,
+    /** V12: a server is identified in each session, before anything else is sent to it. */
+    SERVERS_IDENTIFIED,
+    /** V13: the branches of abandoned candidates are told apart by the epochs' records. */
+    BRANCHES_COMPARED,
     /** H1, H8: the old primary takes the role back where nobody else can. */
     READOPTION,
     /** H6: a switchover's candidate has all that the old primary had flushed. */

@@ -86,6 +86,9 @@ final class Healing {
         World world = from.copy();
         world.budget = Budget.epochs(world.etcd.highestEpoch() + 4);
         world.cut = false;
+        if (world.stranger != null) {
+            world.redirect(world.stranger.of(), null);
+        }
         for (Cluster site : from.cluster.sites()) {
             world.turn(site);
             world.depose(RunningTask.State.STOPPED);

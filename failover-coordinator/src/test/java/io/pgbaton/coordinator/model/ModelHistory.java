@@ -161,6 +161,7 @@ final class ModelHistory {
             case 11 -> world.farEtcd == null ? null : new Move.Link(true);
             case 12, 13, 14 -> new Move.Link(false);
             case 15, 16 -> somewhere(new Move.Stop());
+            case 17, 18 -> world.cluster.setup.copies() ? new Move.Redirect(node()) : null;
             default -> null;
         };
     }

@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.model;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.ServerFactsQuery;
 import io.pgbaton.coordinator.domain.Baton;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +127,9 @@ final class ModelServer {
     private static final Pattern SLOTS = Pattern.compile("array\\['pgbaton_(\\d+)_");
 
     private static Statement read(String sql) {
+        if (sql.equals(ServerFactsQuery.SQL)) {
+            return look(s -> Copy.facts(s, false));
+        }
         if (sql.contains(" as rewindable")) {
             // It asks for privileges on what other statements do.
             long grants = GRANT.matcher(sql).results().count();

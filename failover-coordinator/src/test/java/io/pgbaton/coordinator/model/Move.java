@@ -242,6 +242,30 @@ sealed interface Move {
         }
     }
 
+    /** A node's address begins to lead to an old copy of it, or leads back to the node. */
+    record Redirect(int node) implements Move {
+        @Override
+        public boolean happen(World world) {
+            if (Copy.answersFor(world, node)) {
+                world.redirect(node, null);
+                return true;
+            }
+            if (!world.cluster.setup.copies()
+                    || world.stranger != null
+                    || world.budget.drops() == 0) {
+                return false;
+            }
+            world.budget = world.budget.drops(world.budget.drops() - 1);
+            world.redirect(node, Copy.of(world, node));
+            return true;
+        }
+
+        @Override
+        public String toString() {
+            return "the address is REDIRECTED, to a copy or back: " + WorldSetup.ALL.get(node);
+        }
+    }
+
     /** The site that gives stops its old primary, which is no fault. */
     record Stop() implements Move {
         @Override

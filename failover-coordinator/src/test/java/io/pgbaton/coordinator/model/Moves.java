@@ -150,6 +150,7 @@ final class Moves {
 
     private void fromOutside() {
         for (int i = 0; i < world.nodes.length; i++) {
+            attempt(new Move.Redirect(i));
             for (Move.Event event : OUTSIDE) {
                 boolean same =
                         event == Move.Event.PREPARED

@@ -130,6 +130,7 @@ final class NodeEvents {
         if (!now.standby
                 || to < 0
                 || to == node
+                || Copy.answersFor(world, to)
                 || !world.nodes[to].up
                 || !world.reaches(world.cluster.siteOf(node), to)
                 || world.cluster.setup.shut().contains(world.cluster.name(to))) {

@@ -49,7 +49,7 @@ final class Ports {
         if (!world.reaches(proc.site(), node)) {
             return ModelServer.silent();
         }
-        boolean refused = !world.nodes[node].up;
+        boolean refused = !world.nodes[node].up && !Copy.answersFor(world, node);
         if (call.thread().startsWith(TaskExecution.EARLY_FENCE)
                 && !world.cluster.setup.fenceReaches()) {
             refused = true;
@@ -104,7 +104,7 @@ final class Ports {
         ModelServer.Statement statement = call.statement();
         int node = world.cluster.index(call.node());
         boolean answers = late && statement.patience() == ModelServer.Patience.ANSWERS;
-        Reply reply = statement.effect().on(new ModelServer.Sent(world, node, proc, call, answers));
+        Reply reply = execute(new ModelServer.Sent(world, node, proc, call, answers));
         return reply == null && late ? ModelServer.silent() : reply;
     }
 
@@ -119,7 +119,13 @@ final class Ports {
             return null;
         }
         int node = world.cluster.index(call.node());
-        return call.statement().effect().on(new ModelServer.Sent(world, node, proc, call, false));
+        return execute(new ModelServer.Sent(world, node, proc, call, false));
+    }
+
+    private static @Nullable Reply execute(ModelServer.Sent sent) {
+        return Copy.answersFor(sent.world(), sent.node())
+                ? Copy.execute(sent)
+                : sent.call().statement().effect().on(sent);
     }
 
     private static Reply commit(World world, Call.Commit call) {
@@ -199,7 +205,7 @@ final class Ports {
             }
         }
         if (entry.path().startsWith(Key.epochsPrefix(WorldSetup.CLUSTER))
-                && !setup.has(Fix.UNFOLLOWED_FORGOTTEN)) {
+                && !(setup.has(Fix.UNFOLLOWED_FORGOTTEN) && setup.has(Fix.BRANCHES_COMPARED))) {
             EpochRecord record = Etcd.value(entry.json(), EpochRecord.class);
             value =
                     new EpochRecord(

@@ -74,6 +74,12 @@ final class Scenario {
         return this;
     }
 
+    /** A node's address begins to lead to an old copy of it, or leads back to the node. */
+    Scenario redirect(String node) {
+        happen(new Move.Redirect(index(node)));
+        return this;
+    }
+
     /** The link between the sites is cut, or heals. */
     Scenario cut(boolean cut) {
         happen(new Move.Link(cut));

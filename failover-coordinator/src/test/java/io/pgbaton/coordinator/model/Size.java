@@ -48,7 +48,19 @@ record Size(String name, WorldSetup setup, Budget budget, int healEach, Predicat
                                             THREE,
                                             LEASE.suspicions(1),
                                             500),
-                                    new Size("three nodes, a stream", THREE, ONE.drops(1), 500)),
+                                    new Size("three nodes, a stream", THREE, ONE.drops(1), 500),
+                                    new Size(
+                                            "three nodes, a copy",
+                                            THREE.withCopies(),
+                                            ONE.drops(1),
+                                            500,
+                                            move ->
+                                                    !(move
+                                                                    instanceof
+                                                                    Move.OfNode(
+                                                                            Move.Event event,
+                                                                            int _))
+                                                            || event != Move.Event.LOSES_STREAM)),
                             new Size("three nodes, a kill", THREE, KILL, 500).byKilled(),
                             new Size(
                                             "three nodes, three epochs, a kill",

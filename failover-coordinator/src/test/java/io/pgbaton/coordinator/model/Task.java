@@ -11,6 +11,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Refusal;
+import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.journal.JournalBook;
@@ -240,7 +241,9 @@ record Task(
                         patient ? FOR_EVER : Duration.ZERO);
         return new RecoveryContext(
                 cluster.spec,
-                run.dialer(),
+                cluster.setup.copies()
+                        ? new IdentifyingDialer(run.dialer(), () -> Copy.known(cluster))
+                        : run.dialer(),
                 step -> {},
                 timing,
                 event -> {},

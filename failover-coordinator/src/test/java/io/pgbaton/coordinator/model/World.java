@@ -30,6 +30,9 @@ final class World {
     /** Whether nothing passes between the sites. */
     boolean cut;
 
+    /** The copy that answers at a node's address; null if every address leads to its node. */
+    @Nullable Copy stranger;
+
     List<RunningTask> procs;
     Budget budget;
 
@@ -115,6 +118,7 @@ final class World {
         copy.procs = procs;
         copy.farEtcd = farEtcd;
         copy.cut = cut;
+        copy.stranger = stranger;
         return copy;
     }
 
@@ -149,6 +153,12 @@ final class World {
             }
         }
         endSessions((proc, node) -> !reaches(proc.site(), cluster.index(node)));
+    }
+
+    /** Makes a node's address lead to a copy, or (null) back to the node. Its sessions end. */
+    void redirect(int node, @Nullable Copy to) {
+        stranger = to;
+        endSessions((proc, at) -> at.equals(cluster.name(node)));
     }
 
     /** Whether the decider may begin one more epoch. */
@@ -310,6 +320,9 @@ final class World {
 
     long hash() {
         long h = StateHash.of(stores(), budget.hash());
+        if (stranger != null) {
+            h = StateHash.of(h, stranger.hash());
+        }
         for (Node node : nodes) {
             h = StateHash.of(h, node.hash());
         }

@@ -27,6 +27,7 @@ import java.util.TreeSet;
  * @param shut nodes whose pg_hba.conf lets no standby in
  * @param off the fixes that are switched off
  * @param sites whether there are two: a with p and the voters, and b with x and y
+ * @param copies whether the address of a node may lead to an old copy of it
  */
 record WorldSetup(
         List<String> nodes,
@@ -37,7 +38,8 @@ record WorldSetup(
         boolean legacy,
         Set<String> shut,
         Set<Fix> off,
-        boolean sites) {
+        boolean sites,
+        boolean copies) {
 
     /** Children of a postmaster. */
     enum Lag {
@@ -47,7 +49,7 @@ record WorldSetup(
 
     static final String CLUSTER = "model";
     static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
-    static final List<String> ALL = List.of("p", "v", "w", "x", "y");
+    static final List<String> ALL = List.of("p", "v", "w", "x", "y", "z");
     static final List<String> AT_SECOND = List.of("x", "y");
     static final List<String> VANTAGES = List.of("a", "b", "c");
 
@@ -55,42 +57,63 @@ record WorldSetup(
     static WorldSetup of(int nodes, int n) {
         List<String> names = ALL.subList(0, nodes);
         Set<String> voters = Set.copyOf(names.subList(1, nodes));
-        return new WorldSetup(names, voters, n, false, Set.of(), false, Set.of(), Set.of(), false);
+        return new WorldSetup(
+                names, voters, n, false, Set.of(), false, Set.of(), Set.of(), false, false);
     }
 
     /** Site a serves with so many nodes and ANY 1, and b follows. Of two, w is never there. */
     static WorldSetup twoSites(int atFirst) {
         Set<String> voters = Set.copyOf(ALL.subList(1, atFirst));
-        return new WorldSetup(ALL, voters, 1, false, Set.of(), false, Set.of(), Set.of(), true);
+        return new WorldSetup(
+                ALL.subList(0, 5),
+                voters,
+                1,
+                false,
+                Set.of(),
+                false,
+                Set.of(),
+                Set.of(),
+                true,
+                false);
     }
 
     WorldSetup without(Fix... fixes) {
         Set<Fix> all = EnumSet.noneOf(Fix.class);
         all.addAll(List.of(fixes));
-        return new WorldSetup(nodes, voters, n, fenceReaches, lags, legacy, shut, all, sites);
+        return new WorldSetup(
+                nodes, voters, n, fenceReaches, lags, legacy, shut, all, sites, copies);
     }
 
     WorldSetup voters(String... names) {
         return new WorldSetup(
-                nodes, Set.of(names), n, fenceReaches, lags, legacy, shut, off, sites);
+                nodes, Set.of(names), n, fenceReaches, lags, legacy, shut, off, sites, copies);
     }
 
     WorldSetup withEarlyFence() {
-        return new WorldSetup(nodes, voters, n, true, lags, legacy, shut, off, sites);
+        return new WorldSetup(nodes, voters, n, true, lags, legacy, shut, off, sites, copies);
     }
 
     WorldSetup lagging(Lag... which) {
         return new WorldSetup(
-                nodes, voters, n, fenceReaches, Set.of(which), legacy, shut, off, sites);
+                nodes, voters, n, fenceReaches, Set.of(which), legacy, shut, off, sites, copies);
     }
 
     WorldSetup notAdopted() {
-        return new WorldSetup(nodes, voters, n, fenceReaches, lags, true, shut, off, sites);
+        return new WorldSetup(nodes, voters, n, fenceReaches, lags, true, shut, off, sites, copies);
     }
 
     WorldSetup shut(String... which) {
         return new WorldSetup(
-                nodes, voters, n, fenceReaches, lags, legacy, Set.of(which), off, sites);
+                nodes, voters, n, fenceReaches, lags, legacy, Set.of(which), off, sites, copies);
+    }
+
+    WorldSetup withCopies() {
+        return new WorldSetup(nodes, voters, n, fenceReaches, lags, legacy, shut, off, sites, true);
+    }
+
+    WorldSetup named(List<String> names) {
+        return new WorldSetup(
+                names, voters, n, fenceReaches, lags, legacy, shut, off, sites, copies);
     }
 
     boolean has(Fix fix) {
