@@ -1,6 +1,7 @@
 package io.pgbaton.pools.domain;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.PrimaryCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -62,8 +63,24 @@ public record Fragment(String cluster, Target target, List<String> databases) {
                     .append(target.port())
                     .append(" dbname=")
                     .append(database)
+                    .append(connectQuery())
                     .append('\n');
         }
         return text.toString();
+    }
+
+    /**
+     * PgBouncer resolves host names and reconnects on its own, so the check has to run on each of
+     * its server connections, before a client gets that connection. PgBouncer ignores errors of
+     * this query. The session therefore terminates itself, which every role may do.
+     */
+    private String connectQuery() {
+        PrimaryCheck check = target.check();
+        if (check == null) {
+            return "";
+        }
+        String sql =
+                "select pg_terminate_backend(pg_backend_pid()) where not (" + check.sql() + ")";
+        return " connect_query='" + sql.replace("'", "''") + "'";
     }
 }

@@ -8,8 +8,8 @@ import java.util.Set;
  * How a pgpool is led to a primary.
  *
  * <ol>
- *   <li>It is there when a new session reaches a node that writes on the sealed timeline: an old
- *       primary writes on an older one, if at all.
+ *   <li>It is there when a new session reaches the identified primary on the sealed timeline: an
+ *       old primary writes on an older one, if at all.
  *   <li>If not, it is told the node by number. It looks for no primary by itself then, which could
  *       take as long as a dead host, and find another. It takes that order only for a node that it
  *       uses: one that it does not is attached first.
@@ -23,7 +23,7 @@ public record PgpoolPlan(Target target, int timeline) {
 
     /** Whether clients reach the target. */
     public boolean fulfilledBy(ReachedNode reached) {
-        return !reached.recovering() && reached.timeline() == timeline;
+        return reached.identified() && !reached.recovering() && reached.timeline() == timeline;
     }
 
     /** The next step to having it write to the target. */

@@ -2,6 +2,7 @@ package io.pgbaton.pools.domain;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.PrimaryCheck;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -57,6 +58,12 @@ public record PoolDeclaration(
                     topology.timeline());
         }
         return new PoolDeclaration(target, null, topology.timeline());
+    }
+
+    /** Returns this declaration with the condition that identifies its primary. */
+    public PoolDeclaration checkedBy(PrimaryCheck check) {
+        return new PoolDeclaration(
+                target == null ? null : target.checkedBy(check), pauseReason, timeline);
     }
 
     /** This declaration for a pool that leads to another pool in the place of a node. */

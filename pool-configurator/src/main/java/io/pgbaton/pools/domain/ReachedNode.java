@@ -9,8 +9,10 @@ import java.util.Set;
  * @param recovering whether it is a standby
  * @param timeline that it writes on; 0 for a standby
  * @param streaming the nodes that stream from it, by name
+ * @param identified whether it meets the target's {@link Target#check}, if there is one
  */
-public record ReachedNode(boolean recovering, int timeline, Set<String> streaming) {
+public record ReachedNode(
+        boolean recovering, int timeline, Set<String> streaming, boolean identified) {
 
     public ReachedNode {
         streaming = Set.copyOf(streaming);
@@ -18,6 +20,8 @@ public record ReachedNode(boolean recovering, int timeline, Set<String> streamin
 
     /** In words, for events. */
     public String told() {
-        return recovering ? "a standby" : "a primary on timeline " + timeline;
+        return recovering
+                ? "a standby"
+                : (identified ? "a" : "an unidentified") + " primary on timeline " + timeline;
     }
 }

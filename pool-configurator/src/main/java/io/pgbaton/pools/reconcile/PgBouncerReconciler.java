@@ -1,6 +1,7 @@
 package io.pgbaton.pools.reconcile;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.PrimaryCheck;
 import io.pgbaton.pools.domain.DatabaseState;
 import io.pgbaton.pools.domain.PgBouncerAction;
 import io.pgbaton.pools.domain.PgBouncerPlan;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -37,6 +39,9 @@ final class PgBouncerReconciler implements PoolReconciler {
     private final PausesByHand byHand;
     private @Nullable PgBouncerPlan verified;
     private boolean unhardened;
+
+    /** The check that the fragment had at this process's latest reload. */
+    private @Nullable PrimaryCheck loaded;
 
     /**
      * @param paused called as soon as a new pause was sent, and answered if that was at once
@@ -97,6 +102,7 @@ final class PgBouncerReconciler implements PoolReconciler {
                         d -> reporter.drifted(plan.target().epoch(), plan.expectation(), d));
             }
             if (actions.isEmpty()) {
+                loadCheck(target);
                 byHand.calm();
                 return verified(plan);
             }
@@ -108,12 +114,26 @@ final class PgBouncerReconciler implements PoolReconciler {
             last.settled(false);
             for (PgBouncerAction action : actions) {
                 perform(action);
+                if (action instanceof PgBouncerAction.Reload) {
+                    loaded = target.check();
+                }
             }
             if (overtaken.getAsBoolean()) {
                 return Outcome.OVERTAKEN;
             }
         }
         throw new ConsoleFailure(stubborn(plan), null);
+    }
+
+    /**
+     * The console does not show {@code connect_query}. A configurator that wrote the fragment may
+     * have stopped before its reload.
+     */
+    private void loadCheck(Target target) throws ConsoleFailure {
+        if (!Objects.equals(loaded, target.check())) {
+            pgbouncer.console().reload();
+            loaded = target.check();
+        }
     }
 
     @Override

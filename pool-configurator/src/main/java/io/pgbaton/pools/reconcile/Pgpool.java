@@ -4,13 +4,20 @@ import io.pgbaton.pools.domain.PgpoolBackend;
 import io.pgbaton.pools.domain.ReachedNode;
 import io.pgbaton.pools.domain.Target;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** A pgpool-II. Calls block, each within a deadline; used by one thread. */
 public interface Pgpool {
 
-    /** What a new client's session reaches now. */
-    ReachedNode reached() throws ConsoleFailure;
+    /** What a new client's session reaches now, compared with the target. */
+    ReachedNode reached(Target target) throws ConsoleFailure;
+
+    /**
+     * Connects to the target's address directly, and returns whether the server there is the
+     * identified primary; empty if no session can be opened.
+     */
+    Optional<Boolean> identifies(Target target);
 
     /** Whether it says that it writes to the target, which counts where no session can be had. */
     boolean writesTo(Target target) throws ConsoleFailure;
@@ -41,6 +48,9 @@ public interface Pgpool {
 
     /** Has it use a node again; returns before it does. */
     void attach(int backend) throws ConsoleFailure;
+
+    /** Makes it stop using a node; returns before it does. */
+    void detach(int backend) throws ConsoleFailure;
 
     /** Has it write to a node, and use no other; returns before it does. */
     void lead(int backend) throws ConsoleFailure;

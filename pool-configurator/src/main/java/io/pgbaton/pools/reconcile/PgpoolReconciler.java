@@ -50,6 +50,7 @@ final class PgpoolReconciler implements PoolReconciler {
     private final PoolReporter reporter;
     private final LastLook last;
     private final PgpoolStandbys standbys;
+    private final PgpoolQuarantine quarantine;
     private @Nullable Target served;
     private @Nullable PgpoolOrder order;
     private @Nullable LeftToLeader left;
@@ -67,6 +68,7 @@ final class PgpoolReconciler implements PoolReconciler {
         this.reporter = reporter;
         this.last = last;
         this.standbys = new PgpoolStandbys(access.pgpool(), access.maintenance(), clock);
+        this.quarantine = new PgpoolQuarantine(access.pgpool());
     }
 
     @Override
@@ -94,7 +96,10 @@ final class PgpoolReconciler implements PoolReconciler {
             order(plan);
         }
         try {
-            ReachedNode reached = access.pgpool().reached();
+            ReachedNode reached = access.pgpool().reached(target);
+            if (!reached.identified() && !underWay(target) && quarantine.enforce(target)) {
+                return quarantined(target);
+            }
             return plan.fulfilledBy(reached)
                     ? there(plan, reached.streaming(), null)
                     : astray(
@@ -106,6 +111,16 @@ final class PgpoolReconciler implements PoolReconciler {
         }
     }
 
+    private Outcome quarantined(Target target) {
+        last.saw(Map.of());
+        last.settled(false);
+        reporter.failed(
+                target.epoch(),
+                "the server at %s is not identified as %s, so its backend is detached; correct the address or its DNS record"
+                        .formatted(target.endpoint(), target.node()));
+        return Outcome.REFUSED;
+    }
+
     /** Clients may be well where we are not. */
     private Outcome unseen(PgpoolPlan plan, String reason) {
         Target target = plan.target();
@@ -113,6 +128,9 @@ final class PgpoolReconciler implements PoolReconciler {
             return Outcome.UNDERWAY;
         }
         try {
+            if (quarantine.enforce(target)) {
+                return quarantined(target);
+            }
             return access.pgpool().writesTo(target)
                     ? there(plan, standbysOf(target), reason)
                     : astray(plan, "nobody", reason);

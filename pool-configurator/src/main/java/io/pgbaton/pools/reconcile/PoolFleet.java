@@ -2,6 +2,7 @@ package io.pgbaton.pools.reconcile;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
+import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.pools.domain.PoolDeclaration;
 import java.util.ArrayList;
@@ -115,9 +116,11 @@ public final class PoolFleet implements AutoCloseable {
                         value(view.suspicion()),
                         view.suspicion() == null ? 0 : view.suspicion().createRevision());
         String via = identity.spec().via();
-        return via == null
-                ? direct
-                : spec.pool(via).map(direct::through).orElse(PoolDeclaration.NONE);
+        if (via != null) {
+            return spec.pool(via).map(direct::through).orElse(PoolDeclaration.NONE);
+        }
+        KnownServers servers = view.servers();
+        return servers == null ? direct : direct.checkedBy(servers.primaryCheck());
     }
 
     private static <T> @Nullable T value(@Nullable Versioned<T> versioned) {

@@ -19,7 +19,7 @@ class PgpoolPlanTest {
     @CsvSource({"false, 7, true", "false, 6, false", "false, 8, false", "true, 0, false"})
     void I8_shouldTakeNobodyForThePrimaryButWhoWritesOnItsTimeline(
             boolean recovering, int timeline, boolean there) {
-        assertThat(PLAN.fulfilledBy(new ReachedNode(recovering, timeline, Set.of())))
+        assertThat(PLAN.fulfilledBy(new ReachedNode(recovering, timeline, Set.of(), true)))
                 .isEqualTo(there);
     }
 

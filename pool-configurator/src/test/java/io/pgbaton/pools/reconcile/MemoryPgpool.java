@@ -6,6 +6,7 @@ import io.pgbaton.pools.domain.Target;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class MemoryPgpool implements Pgpool {
     private boolean closed;
     private boolean balanced;
     private boolean follows;
+    private boolean foreign;
 
     /** Another node is promoted; pgpool does not notice. */
     synchronized void promote(int node) {
@@ -49,8 +51,19 @@ final class MemoryPgpool implements Pgpool {
         leadsTo = leading;
     }
 
+    /** Another server answers at the primary's address. */
+    synchronized void foreign(boolean is) {
+        foreign = is;
+    }
+
+    @Override
+    public synchronized Optional<Boolean> identifies(Target target) {
+        return dead.contains(primary) ? Optional.empty() : Optional.of(!foreign);
+    }
+
     /** {@code pcp_detach_node}. */
-    synchronized void detach(int node) {
+    @Override
+    public synchronized void detach(int node) {
         used.remove(node);
         byPerson.add(node);
     }
@@ -107,14 +120,14 @@ final class MemoryPgpool implements Pgpool {
     }
 
     @Override
-    public synchronized ReachedNode reached() throws ConsoleFailure {
+    public synchronized ReachedNode reached(Target target) throws ConsoleFailure {
         int reached = written();
         if (closed || reached == 0 || dead.contains(reached)) {
             throw new ConsoleFailure("no session", null);
         }
         return reached == primary && !balanced
-                ? new ReachedNode(false, timeline, standbys())
-                : new ReachedNode(true, 0, Set.of());
+                ? new ReachedNode(false, timeline, standbys(), !foreign)
+                : new ReachedNode(true, 0, Set.of(), false);
     }
 
     @Override

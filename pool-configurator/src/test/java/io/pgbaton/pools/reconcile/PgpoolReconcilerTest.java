@@ -5,6 +5,7 @@ import static io.pgbaton.pools.reconcile.PoolFixture.still;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.PrimaryCheck;
 import io.pgbaton.events.PoolApplied;
 import io.pgbaton.events.PoolFailed;
 import io.pgbaton.events.PoolPaused;
@@ -52,6 +53,22 @@ class PgpoolReconcilerTest {
                         assertThat(fixture.told(PoolApplied.class))
                                 .extracting(PoolApplied::target)
                                 .containsExactly("10.0.0.1:5432", "10.0.0.2:5432"));
+    }
+
+    @Test
+    void I16_shouldDetachAnUnidentifiedServerUntilThePrimaryAnswersAgain() {
+        // Given
+        serving(fixture.pgpool(pgpool, epoch -> true));
+        fixture.declare(declaration(1, "pg1", 1, null).checkedBy(new PrimaryCheck(null, 1, true)));
+
+        // When
+        pgpool.foreign(true);
+
+        // Then
+        soon(() -> assertThat(fixture.told(PoolFailed.class)).isNotEmpty());
+        assertThat(pgpool.used()).doesNotContain(1);
+        pgpool.foreign(false);
+        soon(() -> assertThat(pgpool.leadsToThePrimary()).isTrue());
     }
 
     @Test

@@ -64,8 +64,13 @@ public final class PcpPgpool implements Pgpool {
     }
 
     @Override
-    public ReachedNode reached() throws ConsoleFailure {
-        return sessions.reached();
+    public ReachedNode reached(Target target) throws ConsoleFailure {
+        return sessions.reached(target);
+    }
+
+    @Override
+    public Optional<Boolean> identifies(Target target) {
+        return sessions.identifies(target);
     }
 
     @Override
@@ -131,6 +136,15 @@ public final class PcpPgpool implements Pgpool {
         ask(
                 talk -> {
                     talk.attach(backend);
+                    return backend;
+                });
+    }
+
+    @Override
+    public void detach(int backend) throws ConsoleFailure {
+        ask(
+                talk -> {
+                    talk.detach(backend);
                     return backend;
                 });
     }

@@ -1,6 +1,7 @@
 package io.pgbaton.pools.adapter.pgpool;
 
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.domain.PrimaryCheck;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
@@ -12,6 +13,7 @@ import io.pgbaton.pools.domain.Target;
 import io.pgbaton.pools.reconcile.ConsoleFailure;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import org.jboss.logging.Logger;
 
@@ -26,13 +28,15 @@ public final class SessionThroughPgpool {
      * The comment keeps pgpool from sending it to a standby (pgpool-II manual, "Load Balancing"). A
      * node without a row streams to nobody.
      */
-    private static final String WHERE =
-            """
+    private static String where(String identified) {
+        return """
             /*NO LOAD BALANCE*/ SELECT pg_is_in_recovery() AS recovering, \
             CASE WHEN NOT pg_is_in_recovery() THEN \
             substr(pg_walfile_name(pg_current_wal_insert_lsn()), 1, 8) END AS timeline, \
-            s.application_name AS standby \
-            FROM (VALUES (1)) AS one LEFT JOIN pg_stat_replication AS s ON s.state = 'streaming'""";
+            %s AS identified, s.application_name AS standby \
+            FROM (VALUES (1)) AS one LEFT JOIN pg_stat_replication AS s ON s.state = 'streaming'"""
+                .formatted(identified);
+    }
 
     private final NodeDialer dialer;
     private final NodeAddress address;
@@ -49,10 +53,10 @@ public final class SessionThroughPgpool {
     }
 
     /** What a session that is opened now reaches. */
-    ReachedNode reached() throws ConsoleFailure {
+    ReachedNode reached(Target target) throws ConsoleFailure {
         Session session = open();
         try {
-            ReachedNode reached = reached(session.query(WHERE, STATEMENT));
+            ReachedNode reached = ask(session, target);
             tellVersion(session);
             return reached;
         } catch (NodeException e) {
@@ -64,12 +68,34 @@ public final class SessionThroughPgpool {
 
     /** The nodes that stream from the target, which is asked itself. */
     Set<String> standbysOf(Target target) throws ConsoleFailure {
-        NodeAddress node = new NodeAddress(target.node(), target.host(), target.port());
-        try (Session session = dialer.connect(node, login, CONNECT)) {
-            return reached(session.query(WHERE, STATEMENT)).streaming();
+        try {
+            return directly(target).streaming();
         } catch (NodeException e) {
             throw new ConsoleFailure(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Returns whether the server at the target's address is the primary; empty if unknown. */
+    Optional<Boolean> identifies(Target target) {
+        try {
+            return Optional.of(directly(target).identified());
+        } catch (NodeException e) {
+            LOG.debugf(
+                    "cannot identify the primary node=%s cause=%s", target.node(), e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private ReachedNode directly(Target target) throws NodeException {
+        NodeAddress node = new NodeAddress(target.node(), target.host(), target.port());
+        try (Session session = dialer.connect(node, login, CONNECT)) {
+            return ask(session, target);
+        }
+    }
+
+    private static ReachedNode ask(Session session, Target target) throws NodeException {
+        PrimaryCheck check = target.check();
+        return reached(session.query(where(check == null ? "true" : check.sql()), STATEMENT));
     }
 
     private Session open() throws ConsoleFailure {
@@ -96,7 +122,10 @@ public final class SessionThroughPgpool {
             }
         }
         return new ReachedNode(
-                recovering, timeline == null ? 0 : Integer.parseInt(timeline, 16), streaming);
+                recovering,
+                timeline == null ? 0 : Integer.parseInt(timeline, 16),
+                streaming,
+                "t".equals(rows.get(0, "identified")));
     }
 
     private void tellVersion(Session session) throws NodeException {
