@@ -58,6 +58,9 @@ public interface CommandServices {
     /** Does something with a dialer for the logins of a user's connection string. */
     <T> T withDialer(Function<NodeDialer, T> work);
 
+    /** Runs work with the dialer that the services use, for the roles of a cluster file. */
+    <T> T withClusterDialer(Function<NodeDialer, T> work);
+
     /** The variables of this process. */
     Map<String, String> environment();
 

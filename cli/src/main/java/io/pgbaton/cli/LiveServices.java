@@ -96,6 +96,11 @@ final class LiveServices implements CommandServices {
     }
 
     @Override
+    public <T> T withClusterDialer(Function<NodeDialer, T> work) {
+        return NodeQuestions.ask(work);
+    }
+
+    @Override
     public Map<String, String> environment() {
         return System.getenv();
     }

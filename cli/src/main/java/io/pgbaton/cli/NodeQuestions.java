@@ -96,7 +96,7 @@ public final class NodeQuestions {
                 });
     }
 
-    private static <T> T ask(Function<NodeDialer, T> question) {
+    static <T> T ask(Function<NodeDialer, T> question) {
         Vertx vertx = Vertx.vertx();
         try {
             return question.apply(new PgDialer(vertx));

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Runs commands over a store in memory, and keeps what they print. */
 public final class CommandConsole implements CommandServices {
@@ -42,6 +43,7 @@ public final class CommandConsole implements CommandServices {
     public Optional<String> typed = Optional.empty();
     public final List<String> questions = new ArrayList<>();
     public boolean terminal;
+    public @Nullable NodeDialer clusterDialer;
     public Function<ClusterCheck.Request, ClusterCheck.Outcome> checked =
             request -> new ClusterCheck.Unseen(Map.of("not asked", List.of("db1")), false);
     public final Map<String, String> environment = new LinkedHashMap<>();
@@ -139,6 +141,11 @@ public final class CommandConsole implements CommandServices {
                     throw new NodeException(
                             NodeException.Kind.REFUSED, null, address + ": Connection refused");
                 });
+    }
+
+    @Override
+    public <T> T withClusterDialer(Function<NodeDialer, T> work) {
+        return clusterDialer == null ? withDialer(work) : work.apply(clusterDialer);
     }
 
     @Override

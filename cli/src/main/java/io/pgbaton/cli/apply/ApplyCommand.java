@@ -19,6 +19,7 @@ import io.pgbaton.operations.apply.AdoptionWait;
 import io.pgbaton.operations.apply.ClusterFile;
 import io.pgbaton.operations.apply.ReceiverFile;
 import io.pgbaton.operations.apply.Refused;
+import io.pgbaton.operations.apply.ServerReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +42,8 @@ import picocli.CommandLine.Option;
             "",
             "The file is checked first; if anything is wrong with it all of that is told and what was"
                     + " applied before stays in force. Then it is stored in etcd.",
+            "",
+            "A server at a new or changed address is contacted first, and must be identified as its node.",
             "",
             "A new cluster is adopted by the failover-coordinator: the command waits for that, and tells"
                     + " why when it is refused. --dry-run stores nothing and shows what would change.",
@@ -73,11 +76,13 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Mixin private final Author author = new Author();
 
+    @Mixin private final TrustOptions override = new TrustOptions();
+
     @Option(
             names = "--wait",
             paramLabel = "TIME",
             description =
-                    "How long to wait for the adoption of a new cluster; 0s: not (default: 30s).")
+                    "How long to wait for the coordinator to adopt a new cluster, or to identify a server that cannot be checked from this host; 0s does not wait (default: 30s).")
     private Duration wait = Duration.ofSeconds(30);
 
     @Option(
@@ -115,6 +120,9 @@ public final class ApplyCommand implements Callable<Integer> {
         if (offline && (dryRun || recover != null || tool != null || site != null)) {
             throw new WrongUsage(
                     "--offline asks no etcd; leave --dry-run, --recover, --tool and --site out");
+        }
+        if (!override.trust().nodes().isEmpty() && offline) {
+            throw new WrongUsage("--offline contacts no server; leave --trust out");
         }
         List<String> documents = Documents.of(FileText.of(file, "name the cluster file with -f"));
         if (documents.size() > 1 && top.json()) {
@@ -167,13 +175,16 @@ public final class ApplyCommand implements Callable<Integer> {
         try (Store store = top.store()) {
             return switch (wanted.check(store, recover)) {
                 case Refused refused -> throw new Trouble(refused.told());
-                case Admitted admitted -> dryRun ? preview(admitted) : apply(store, admitted);
+                case Admitted admitted -> {
+                    ServerReport servers = new ServerChecks(top, admitted).run(override.trust());
+                    yield dryRun ? preview(admitted) : apply(store, admitted, servers);
+                }
             };
         }
     }
 
-    private int apply(Store store, Admitted admitted) {
-        int exit = store(store, admitted);
+    private int apply(Store store, Admitted admitted, ServerReport servers) {
+        int exit = store(store, admitted, servers);
         if (exit == 0) {
             admitted.unwatched().ifPresent(why -> top.err().println("pgbaton: " + why));
             admitted.unverified().ifPresent(why -> top.err().println("pgbaton: " + why));
@@ -182,15 +193,15 @@ public final class ApplyCommand implements Callable<Integer> {
         return exit;
     }
 
-    private int store(Store store, Admitted admitted) {
+    private int store(Store store, Admitted admitted, ServerReport servers) {
         String cluster = admitted.spec().name();
         List<String> changes = admitted.changes();
-        if (admitted.inForce()) {
+        if (admitted.inForce() && servers.trust().nodes().isEmpty()) {
             admitted.remember(author.name(), now());
             report(cluster, "unchanged", changes, "");
             return 0;
         }
-        OptionalLong revision = admitted.store(author.name(), now());
+        OptionalLong revision = admitted.store(author.name(), now(), servers.trust());
         if (revision.isEmpty()) {
             throw new Trouble(
                     "the spec of "
@@ -199,6 +210,7 @@ public final class ApplyCommand implements Callable<Integer> {
                             + " --dry-run and run this again");
         }
         if (admitted.adopted()) {
+            new ServerChecks(top, admitted).awaitUnchecked(store, servers, wait);
             report(cluster, "stored", changes, "; the services take it up at once");
             return 0;
         }

@@ -4,8 +4,10 @@ import io.pgbaton.cli.ClusterCommand;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.domain.EpochRecord;
+import io.pgbaton.cluster.domain.IdentityOverride;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import java.util.List;
@@ -39,20 +41,26 @@ public final class HistoryCommand extends ClusterCommand {
     protected int run(Store store, String cluster) {
         List<EpochRecord> epochs = epochs(store, cluster);
         if (epoch == null) {
-            list(cluster, epochs);
+            list(store, cluster, epochs);
         } else {
             show(store, cluster, epochs, epoch);
         }
         return 0;
     }
 
-    private void list(String cluster, List<EpochRecord> epochs) {
+    private void list(Store store, String cluster, List<EpochRecord> epochs) {
         if (top().json()) {
             top().printJson(epochs);
         } else if (epochs.isEmpty()) {
             top().out().println("cluster " + cluster + " has no epoch yet: it is not adopted");
         } else {
             top().out().println(HistoryText.table(epochs));
+            List<IdentityOverride> overrides =
+                    ClusterSnapshot.read(store, cluster)
+                            .values(Key.overridesPrefix(cluster), IdentityOverride.class);
+            if (!overrides.isEmpty()) {
+                top().out().println("\n" + HistoryText.overrides(overrides));
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.pgbaton.cli.Table;
 import io.pgbaton.cli.Times;
 import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.EpochRecord;
+import io.pgbaton.cluster.domain.IdentityOverride;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Rejoin;
 import java.time.Duration;
@@ -30,6 +31,19 @@ final class HistoryText {
                     journal == null ? "-" : totalMillis(journal));
         }
         return table.toString();
+    }
+
+    static String overrides(List<IdentityOverride> overrides) {
+        Table table = new Table("NODE", "ADDRESS", "AT", "BY", "REASON");
+        overrides.forEach(
+                one ->
+                        table.row(
+                                one.node(),
+                                one.address(),
+                                Times.seconds(one.at()),
+                                one.author(),
+                                one.reason()));
+        return "Servers that were trusted without proof (apply --trust):\n" + table;
     }
 
     static String steps(EpochRecord epoch, List<Rejoin> rejoins) {

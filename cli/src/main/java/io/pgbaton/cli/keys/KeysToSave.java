@@ -13,7 +13,7 @@ final class KeysToSave {
             Pattern.compile(
                     Pattern.quote(Key.ROOT)
                             + "(clusters/[^/]+/(spec|file|members|hold|topology|epochs/[^/]+"
-                            + "|rejoins/[^/]+/[^/]+)"
+                            + "|(rejoins|overrides)/[^/]+/[^/]+)"
                             + "|pools/[^/]+/[^/]+"
                             + "|receivers/declared/[^/]+"
                             + "|backups/[^/]+/(backup|drill)(-served)?)");

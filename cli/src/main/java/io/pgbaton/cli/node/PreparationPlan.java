@@ -8,7 +8,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Key;
-import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.operations.orders.DeclaredNodes;
 import io.pgbaton.operations.orders.RunByPatroni;
 import io.pgbaton.operations.rejoin.Preparation;
@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  * What the store says in one revision, and what is to be done with a node by it. Topology and
  * journal from before and after a seal would make the old primary the primary.
  *
+ * @param servers the identified servers; null if servers are not identified
  * @param left where another site has left the line that the node may still be on; null: none has
  */
 record PreparationPlan(
         ClusterSpec spec,
         Preparation.Known known,
         Preparation preparation,
+        @Nullable KnownServers servers,
         SiteRecord.@Nullable Left left) {
 
     /**
@@ -40,26 +42,28 @@ record PreparationPlan(
             BiFunction<ClusterSpec, Preparation.Known, Preparation.Node> node,
             SiteTurn turn) {
         String cluster = keys.cluster();
-        ClusterSpec spec =
+        ClusterSpec declared =
                 keys.declared()
                         .read()
                         .orElseThrow(() -> new Trouble("no cluster file is stored for " + cluster));
+        KnownServers servers = keys.servers(declared);
+        ClusterSpec spec = keys.effective(declared);
         RunByPatroni.refuse(spec, "the service patroni, which starts PostgreSQL, and remove this");
         DeclaredNodes.require(spec, name);
         Preparation.Known known =
                 new Preparation.Known(
-                        value(keys, Key.topology(cluster)),
-                        value(keys, Key.recovery(cluster)),
-                        value(keys, Key.refusal(cluster)),
+                        keys.value(Key.topology(cluster)),
+                        keys.value(Key.recovery(cluster)),
+                        keys.value(Key.refusal(cluster)),
                         keys.values(Key.epochsPrefix(cluster), EpochRecord.class));
         Preparation.Node own = node.apply(spec, known);
         Preparation usual = Preparation.of(own, known);
         if (spec.sites() == null) {
-            return new PreparationPlan(spec, known, usual, null);
+            return new PreparationPlan(spec, known, usual, servers, null);
         }
-        SitePreparation sites = new SitePreparation(spec, known, value(keys, Key.site(cluster)));
+        SitePreparation sites = new SitePreparation(spec, known, keys.value(Key.site(cluster)));
         return new PreparationPlan(
-                spec, known, turn.amend(sites, usual, own), sites.left(name).orElse(null));
+                spec, known, turn.amend(sites, usual, own), servers, sites.left(name).orElse(null));
     }
 
     /** Whether there is a primary on record. */
@@ -71,9 +75,5 @@ record PreparationPlan(
     boolean sealed(Epoch epoch) {
         Topology newest = known.topology();
         return newest != null && newest.epoch().compareTo(epoch) >= 0;
-    }
-
-    private static <T> @Nullable T value(ClusterSnapshot keys, Key<T> key) {
-        return keys.get(key).map(Versioned::value).orElse(null);
     }
 }

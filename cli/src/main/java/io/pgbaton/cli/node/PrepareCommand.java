@@ -112,7 +112,12 @@ final class PrepareCommand implements Callable<Integer> {
             tell("goes on where an earlier run stopped");
         }
         try (Store store = top.store()) {
-            return prepared(store, directory);
+            int status = prepared(store, directory);
+            if (status == 0) {
+                StartTokens.issue(
+                        store, () -> top.cluster(store), node, directory.data(), now(), this::tell);
+            }
+            return status;
         } catch (UnknownEngine e) {
             tell("is left as it is: " + e.getMessage());
             return 0;
@@ -362,6 +367,12 @@ final class PrepareCommand implements Callable<Integer> {
         Epoch epoch = follow.epoch();
         if (!new Binaries(bin).lets(spec.nodeOrThrow(primary), spec)) {
             tell(noAnswer(primary));
+            return false;
+        }
+        Optional<String> unidentified =
+                CopySource.objection(plan.servers(), primary, new Binaries(bin));
+        if (unidentified.isPresent()) {
+            tell("waits: " + unidentified.get());
             return false;
         }
         if (!reclone) {

@@ -73,7 +73,7 @@ final class RestorationTurn {
     Turn take(Store store, String cluster) {
         ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
         Restoration order = keys.get(Key.restoration(cluster)).map(Versioned::value).orElse(null);
-        ClusterSpec spec = keys.declared().readable().orElse(null);
+        ClusterSpec spec = keys.declared().readable().map(keys::effective).orElse(null);
         if (order == null || spec == null) {
             return Turn.NONE;
         }

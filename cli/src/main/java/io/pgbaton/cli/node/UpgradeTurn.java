@@ -66,7 +66,7 @@ final class UpgradeTurn {
     Turn take(Store store, String cluster) {
         ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
         MajorUpgrade order = keys.get(Key.majorUpgrade(cluster)).map(Versioned::value).orElse(null);
-        ClusterSpec serving = keys.declared().readable().orElse(null);
+        ClusterSpec serving = keys.declared().readable().map(keys::effective).orElse(null);
         if (order == null || serving == null || serving.node(node).isPresent()) {
             return Turn.NONE;
         }

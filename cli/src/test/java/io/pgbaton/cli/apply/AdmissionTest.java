@@ -120,16 +120,6 @@ class AdmissionTest {
     }
 
     @Test
-    void shouldTakeAnAddressThatIsNew() throws IOException {
-        // When
-        int exit = apply(Samples.YAML.replace("127.0.0.13", "127.0.0.14"));
-
-        // Then
-        assertThat(exit).isZero();
-        assertThat(console.out()).contains("nodes.pg3.host: 127.0.0.13 -> 127.0.0.14");
-    }
-
-    @Test
     void shouldTellOfVantagesThatCannotBeAMajority() throws IOException {
         // Given
         console.store.put(

@@ -10,6 +10,7 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,9 @@ final class Admission {
                                 + next.name()
                                 + " is not stored, since others look after what it names:",
                         OtherClusters.objections(next, others(next.name())));
+        if (refused.isEmpty()) {
+            refused = engineChange(next, keys);
+        }
         if (refused.isEmpty() && topology != null && before != null) {
             refused =
                     refused(
@@ -69,6 +73,23 @@ final class Admission {
                             AddressChanges.objections(before, next));
         }
         return refused;
+    }
+
+    /** Neither engine takes over the other's standbys, slots and synchronous replication. */
+    private static Optional<Refused> engineChange(ClusterSpec next, ClusterSnapshot keys) {
+        return keys.declared()
+                .readable()
+                .filter(
+                        before ->
+                                before.engine() != next.engine()
+                                        && keys.get(Key.topology(next.name())).isPresent())
+                .map(before -> before.engine().name().toLowerCase(Locale.ROOT))
+                .map(
+                        engine ->
+                                new Refused(
+                                        "cluster %s is not changed: spec.engine cannot be changed after a cluster is adopted; keep engine: %s"
+                                                .formatted(next.name(), engine),
+                                        List.of()));
     }
 
     private static boolean busy(ClusterSnapshot keys) {

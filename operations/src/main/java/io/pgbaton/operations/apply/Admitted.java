@@ -1,11 +1,13 @@
 package io.pgbaton.operations.apply;
 
+import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Hosts;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.operations.adoption.AdoptionPlan;
@@ -67,6 +69,53 @@ public final class Admitted implements Checked {
         return before.map(old -> SpecDifference.between(old, spec())).orElse(UNREADABLE);
     }
 
+    /** Returns why an override does not apply to this file; empty if it does. */
+    public Optional<String> against(Trust trust, Instant now) {
+        if (!trust.nodes().isEmpty() && known(now).isEmpty()) {
+            return Optional.of(
+                    "--trust applies only to an adopted cluster with engine: streaming; leave it out");
+        }
+        return trust.nodes().stream()
+                .filter(node -> spec().node(node).isEmpty())
+                .findFirst()
+                .map(
+                        node ->
+                                "--trust %s: the file declares no such node; its nodes are %s"
+                                        .formatted(
+                                                node,
+                                                String.join(
+                                                        ", ",
+                                                        spec().allNodes().stream()
+                                                                .map(ClusterSpec.Node::name)
+                                                                .toList())));
+    }
+
+    /** Returns what must be tried on the servers before the file is stored; empty if nothing. */
+    public Optional<ChangedServers> servers(Trust trust, Instant now) {
+        return known(now)
+                .map(known -> new ChangedServers(keys, before.orElseThrow(), known, trust))
+                .filter(changed -> !changed.isEmpty());
+    }
+
+    /** Without recorded identities, the addresses of the current file are the trusted ones. */
+    private Optional<KnownServers> known(Instant now) {
+        Topology topology = keys.value(Key.topology(keys.cluster()));
+        if (!adopted()
+                || topology == null
+                || before.isEmpty()
+                || spec().engine() != ClusterSpec.Engine.STREAMING) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(keys.servers(spec()))
+                .or(
+                        () ->
+                                Optional.of(
+                                        new KnownServers(
+                                                spec(),
+                                                KnownServers.atDeclaredAddresses(before.get(), now),
+                                                topology)));
+    }
+
     /** What the adoption of a new cluster would change on its nodes. */
     public AdoptionPlan plan(AdoptionPreview nodes) {
         return nodes.plan(spec(), recover.known(keys));
@@ -79,10 +128,16 @@ public final class Admitted implements Checked {
      * @return the store's revision; empty when somebody else has changed the file meanwhile
      */
     public OptionalLong store(String author, Instant now) {
+        return store(author, now, Trust.NONE);
+    }
+
+    /** Stores the file together with an override that {@link #servers} has found to be needed. */
+    public OptionalLong store(String author, Instant now, Trust trust) {
         StoredSpec next = new StoredSpec(file.yaml(), author, now);
         List<Change<?>> changes = new ArrayList<>(keys.declared().replacedBy(next, spec()));
         recover.given(keys, author, now).ifPresent(changes::add);
         remembered(author, now).ifPresent(changes::add);
+        known(now).ifPresent(known -> changes.addAll(trust.changes(keys, known, author, now)));
         return ConfirmedWrite.commit(store, changes);
     }
 
@@ -114,7 +169,7 @@ public final class Admitted implements Checked {
         return roles.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "%s: whoever takes a dead node's address is taken for the node; let its certificate be verified: options.sslmode, docs/tls.md"
+                        "%s: server certificates are not verified, so an attacker at a node's address can pose as that node; set options.sslmode (docs/tls.md)"
                                 .formatted(String.join(", ", roles)));
     }
 

@@ -1,0 +1,74 @@
+package io.pgbaton.cli.apply;
+
+import io.pgbaton.cli.Pgbaton;
+import io.pgbaton.cli.Trouble;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.operations.apply.Admitted;
+import io.pgbaton.operations.apply.IdentificationWait;
+import io.pgbaton.operations.apply.Refused;
+import io.pgbaton.operations.apply.ServerReport;
+import io.pgbaton.operations.apply.Trust;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs the checks of {@code apply} that contact servers, and reports their results. */
+record ServerChecks(Pgbaton top, Admitted admitted) {
+
+    /**
+     * Contacts the servers at new and changed addresses.
+     *
+     * @throws Trouble if the file must not be stored
+     */
+    ServerReport run(Trust trust) {
+        Instant now = top.external().clock().instant();
+        Optional<String> misplaced = admitted.against(trust, now);
+        if (misplaced.isPresent()) {
+            throw new Trouble(misplaced.get());
+        }
+        ServerReport report =
+                admitted.servers(trust, now)
+                        .map(
+                                changed ->
+                                        top.external()
+                                                .withClusterDialer(
+                                                        dialer ->
+                                                                changed.check(
+                                                                        dialer,
+                                                                        top.external()::sleep)))
+                        .orElse(ServerReport.NONE);
+        if (!report.objections().isEmpty()) {
+            throw new Trouble(
+                    new Refused(
+                                    "cluster %s is not changed, because the file does not match the servers:"
+                                            .formatted(admitted.spec().name()),
+                                    report.objections())
+                            .told());
+        }
+        report.notes().forEach(note -> top.err().println("pgbaton: " + note));
+        return report;
+    }
+
+    /**
+     * Waits for the coordinator to identify the servers that could not be checked from this host.
+     *
+     * @throws Trouble if it has not done so in time
+     */
+    void awaitUnchecked(Store store, ServerReport report, Duration wait) {
+        if (report.unchecked().isEmpty() || wait.isZero()) {
+            return;
+        }
+        List<String> waiting =
+                new IdentificationWait(
+                                store,
+                                () -> top.external().clock().instant(),
+                                top.external()::sleep)
+                        .until(admitted.spec(), report.unchecked(), wait);
+        if (!waiting.isEmpty()) {
+            throw new Trouble(
+                    "the file is stored, but the server at the new address of %s has not been identified, so pgbaton still uses the previous address; for the reason, run: pgbaton status"
+                            .formatted(String.join(", ", waiting)));
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.pgbaton.operations.apply;
+
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.ClusterSnapshot;
+import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.connect.node.NodeDialer;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/**
+ * What must be tried on real servers before a changed file of an adopted streaming cluster is
+ * stored.
+ */
+public final class ChangedServers {
+
+    private final ClusterSnapshot keys;
+    private final KnownServers known;
+    private final Trust trust;
+    private final List<ClusterSpec.Node> nodes;
+    private final AccessCheck access;
+
+    ChangedServers(ClusterSnapshot keys, ClusterSpec before, KnownServers known, Trust trust) {
+        this.keys = keys;
+        this.known = known;
+        this.trust = trust;
+        this.nodes = ServerCheck.nodesToCheck(before, known, trust);
+        this.access =
+                new AccessCheck(
+                        before,
+                        known.declared(),
+                        known.effective().nodeOrThrow(known.topology().primary()).address());
+    }
+
+    boolean isEmpty() {
+        return nodes.isEmpty() && !access.isNeeded();
+    }
+
+    /**
+     * Contacts the servers; changes nothing.
+     *
+     * @param sleep waits for the given number of milliseconds
+     */
+    public ServerReport check(NodeDialer dialer, LongConsumer sleep) {
+        return access.run(dialer, new ServerCheck(dialer, sleep, keys, known, trust).run(nodes));
+    }
+}
