@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster in a sentence: who takes its writes, or why nobody does. */
@@ -51,6 +52,10 @@ public record Headline(Tone tone, String text) {
         if (status.restoration() != null) {
             return new Headline(Tone.BUSY, restoring(status.restoration()));
         }
+        Refusal refusal = status.refusal();
+        if (topology != null && refusal != null && refusal.veto().equals(Refusal.ETCD_BEHIND)) {
+            return new Headline(Tone.TROUBLE, behind(status, refusal));
+        }
         SiteReport site = status.site();
         if (site != null
                 && site.role() != SiteReport.Role.SERVES
@@ -58,7 +63,14 @@ public record Headline(Tone tone, String text) {
             return elsewhere(status, site);
         }
         if (journal != null) {
-            return new Headline(Tone.BUSY, moving(journal));
+            return refusal != null
+                            && refusal.epoch().equals(journal.epoch())
+                            && refusal.at().isAfter(journal.began())
+                    ? new Headline(
+                            Tone.TROUBLE,
+                            "%s This step is blocked: %s."
+                                    .formatted(moving(journal), refusal.reason()))
+                    : new Headline(Tone.BUSY, moving(journal));
         }
         if (topology == null) {
             return adoption(status);
@@ -84,6 +96,13 @@ public record Headline(Tone tone, String text) {
             return new Headline(
                     Tone.WARNING, Story.sentence(unproven.get().text(), topology.primary()));
         }
+        Optional<String> unwritable = unwritable(topology, status.nodes());
+        if (unwritable.isPresent()) {
+            return new Headline(
+                    Tone.TROUBLE,
+                    "%s is the primary on record, and accepts no writes: it is %s."
+                            .formatted(topology.primary(), unwritable.get()));
+        }
         if (status.decider() == null) {
             return new Headline(
                     Tone.TROUBLE,
@@ -106,10 +125,41 @@ public record Headline(Tone tone, String text) {
                 && (site == null || site.writable(topology.primary(), status.at()))
                 && status.journal() == null
                 && status.restoration() == null
+                && unwritable(topology, status.nodes()).isEmpty()
                 && (verdict == null || verdict.verdict().equals("unreachable-from"))
                 && status.alerts().stream().noneMatch(a -> a.alert().equals(NO_WRITES))
                 && status.nodes().stream()
                         .noneMatch(n -> n.node().equals(topology.primary()) && isGone(n));
+    }
+
+    /** Returns the state of the primary on record if it answers and cannot accept writes. */
+    static Optional<String> unwritable(Topology topology, List<ClusterStatus.NodeLine> nodes) {
+        for (ClusterStatus.NodeLine node : nodes) {
+            if (node.node().equals(topology.primary())) {
+                return node.role().endsWith("in recovery")
+                        ? Optional.of("in recovery")
+                        : Stream.of("fenced", "read-only")
+                                .filter(node.state()::startsWith)
+                                .findFirst();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String behind(ClusterStatus status, Refusal refusal) {
+        List<String> writable =
+                status.nodes().stream()
+                        .filter(
+                                node ->
+                                        node.state()
+                                                .toLowerCase(Locale.ROOT)
+                                                .startsWith("writable"))
+                        .map(ClusterStatus.NodeLine::node)
+                        .toList();
+        return "No failover is possible: %s. The monitors see %s accept writes."
+                .formatted(
+                        refusal.reason(),
+                        writable.isEmpty() ? "no node" : String.join(" and ", writable));
     }
 
     /** Whether nobody gets an answer from a node. */

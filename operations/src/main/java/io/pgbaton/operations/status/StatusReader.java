@@ -6,7 +6,6 @@ import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Order;
-import io.pgbaton.cluster.domain.Outlook;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Topology;
@@ -16,6 +15,7 @@ import io.pgbaton.cluster.spec.UnknownEngine;
 import io.pgbaton.cluster.store.AppliedPool;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
@@ -66,10 +66,15 @@ public final class StatusReader {
                         .flatMap(m -> m.values().stream())
                         .map(Member::address)
                         .toList());
-        Hold hold = value(store, Key.hold(cluster));
+        Hold hold =
+                store.get(Key.hold(cluster))
+                        .map(Versioned::value)
+                        .filter(stored -> stored.inForce(now))
+                        .orElse(null);
         Journal journal = value(store, Key.recovery(cluster));
         MajorUpgrade upgrade = underWay(value(store, Key.majorUpgrade(cluster)));
         List<NodeObserved> seen = nodes.stream().filter(o -> o.cluster().equals(cluster)).toList();
+        List<ClusterStatus.NodeLine> lines = NodeLines.of(seen, spec, topology, journal, now);
         return new ClusterStatus(
                 cluster,
                 now,
@@ -77,10 +82,10 @@ public final class StatusReader {
                 value(store, Key.decider(cluster)),
                 topology,
                 degraded(topology, spec),
-                outlook(store, cluster, topology),
+                CurrentOutlook.read(store, cluster, topology, hold, lines),
                 value(store, Key.verdict(cluster)),
                 value(store, Key.suspicion(cluster)),
-                hold != null && hold.inForce(now) ? hold : null,
+                hold,
                 journal != null && !journal.phase().terminal() ? journal : null,
                 value(store, Key.refusal(cluster)),
                 underWay(value(store, Key.switchover(cluster))),
@@ -91,7 +96,7 @@ public final class StatusReader {
                 spec == null || spec.sites() == null ? null : value(store, Key.siteReport(cluster)),
                 rejoins(store, topology, cluster),
                 toReclone(store, cluster),
-                NodeLines.of(seen, spec, topology, journal, now),
+                lines,
                 poolLines(cluster, applied(store, cluster), spec),
                 vantages(monitors, spec),
                 alerts(store, cluster),
@@ -174,7 +179,7 @@ public final class StatusReader {
             if (declared.isEmpty()) {
                 notes.add("no cluster file is stored for " + cluster);
             }
-            return declared.orElse(null);
+            return declared.map(spec -> withAddressesInUse(store, spec)).orElse(null);
         } catch (UnknownEngine e) {
             notes.add(e.getMessage());
             return null;
@@ -182,6 +187,17 @@ public final class StatusReader {
             notes.add("the stored cluster file does not read with this version: " + e.getMessage());
             return null;
         }
+    }
+
+    private static ClusterSpec withAddressesInUse(Store store, ClusterSpec declared) {
+        String cluster = declared.name();
+        KnownServers servers =
+                KnownServers.of(
+                        declared,
+                        value(store, Key.identities(cluster)),
+                        value(store, Key.topology(cluster)),
+                        value(store, Key.decider(cluster)));
+        return servers == null ? declared : servers.effective();
     }
 
     private List<ClusterStatus.PoolLine> poolLines(
@@ -195,19 +211,6 @@ public final class StatusReader {
                 .map(entry -> store.read(entry, Rejoin.class).value())
                 .filter(rejoin -> topology != null && rejoin.epoch().equals(topology.epoch()))
                 .toList();
-    }
-
-    /** Only a decider keeps it up to date, and only while the primary is healthy. */
-    private static @Nullable Outlook outlook(
-            Store store, String cluster, @Nullable Topology topology) {
-        Outlook found = value(store, Key.outlook(cluster));
-        boolean holds =
-                found != null
-                        && topology != null
-                        && found.epoch().equals(topology.epoch())
-                        && store.get(Key.decider(cluster)).isPresent()
-                        && store.get(Key.verdict(cluster)).isEmpty();
-        return holds ? found : null;
     }
 
     private static SortedMap<String, Epoch> toReclone(Store store, String cluster) {

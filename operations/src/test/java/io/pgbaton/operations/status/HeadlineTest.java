@@ -63,6 +63,19 @@ class HeadlineTest {
     }
 
     @Test
+    void shouldNotSayThatAFencedPrimaryAcceptsWrites() {
+        // Given
+        parts.put("nodes", List.of(node("pg1", "primary", "fenced")));
+
+        // When, then
+        assertThat(headline())
+                .isEqualTo(
+                        new Headline(
+                                Tone.TROUBLE,
+                                "pg1 is the primary on record, and accepts no writes: it is fenced."));
+    }
+
+    @Test
     void shouldNameWhoIsGone() {
         // Given
         parts.put(
