@@ -6,10 +6,13 @@ import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.lab.AdoptedLab;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan.Extra;
+import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.SwitchoverOrder;
 import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.FailoverDrill;
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.Commands;
+import io.pgbaton.lab.identity.StagingCopy;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.ServiceKind;
 import java.sql.Connection;
@@ -49,6 +52,51 @@ class PgpoolChainIT {
                                     .jvmOption(
                                             ServiceKind.FAILOVER_COORDINATOR,
                                             "-Dpgbaton.switchover.deadline=5s"));
+
+    @Test
+    void I16_shouldDetachACopyThatTakesThePrimarysAddress() {
+        // Given
+        Lab lab = ADOPTED.lab();
+        String primary = ADOPTED.topology().primary();
+        LabAdoption.cli(lab, "hold", "--reason", "a test");
+        try (StagingCopy copy = new StagingCopy(lab, primary)) {
+            lab.stop(primary);
+
+            // When
+            copy.startAsPrimary(lab.node(primary).address());
+
+            // Then
+            Await.until(
+                    "the copy to be detached",
+                    SOON,
+                    () ->
+                            CONFIGURATORS.stream()
+                                    .anyMatch(
+                                            name ->
+                                                    Commands.run(
+                                                                    "cat",
+                                                                    lab.logs(name)
+                                                                            .getFirst()
+                                                                            .toString())
+                                                            .contains(
+                                                                    "detaching an unidentified server")));
+            Await.until("pgpool-II to refuse writes", SOON, () -> !acceptsWrites(lab));
+        } finally {
+            lab.start(primary);
+            LabAdoption.cli(lab, "release");
+        }
+        Await.until("pgpool-II to accept writes", SOON, () -> acceptsWrites(lab));
+    }
+
+    private static boolean acceptsWrites(Lab lab) {
+        try (Connection connection = lab.pgpool().connect(new Properties());
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TEMPORARY TABLE probe ()");
+            return true;
+        } catch (SQLException e) {
+            return false;
+        }
+    }
 
     /** What a person took out of pgpool stays out meanwhile. */
     @Test

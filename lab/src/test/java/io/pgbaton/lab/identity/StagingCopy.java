@@ -1,0 +1,110 @@
+package io.pgbaton.lab.identity;
+
+import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.host.Commands;
+import io.pgbaton.lab.server.Secrets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A copy of a node, as people keep for staging: a base backup with the same system identifier,
+ * markers, promise and passwords. It runs outside the lab's hosts, until it is closed.
+ */
+public final class StagingCopy implements AutoCloseable {
+
+    /** An address that no host of the lab has. */
+    public static final String ADDRESS = "127.0.0.19";
+
+    private final Lab lab;
+    private final Path folder;
+
+    /** Takes the base backup. */
+    public StagingCopy(Lab lab, String of) {
+        this.lab = lab;
+        this.folder = lab.run().of("staging");
+        Commands.run("install", "-d", "-o", "postgres", "-g", "postgres", folder.toString());
+        run(
+                "pg_basebackup",
+                "--pgdata=" + data(),
+                "--host=" + lab.node(of).address(),
+                "--username=" + Secrets.Role.REPLICATION.user(),
+                "--checkpoint=fast",
+                "--no-sync");
+    }
+
+    /** Starts the copy as a primary that commits without standbys, on its source's timeline. */
+    public StagingCopy startAsPrimary(String address) {
+        return start(address, "-c synchronous_standby_names= -c primary_conninfo=");
+    }
+
+    /** Starts the copy, and promotes it to a new timeline. */
+    public StagingCopy startPromoted(String address) {
+        Commands.run("touch", data() + "/standby.signal");
+        startAsPrimary(address);
+        run("pg_ctl", "--pgdata=" + data(), "promote", "--wait");
+        return this;
+    }
+
+    /** Starts the copy of a standby with that standby's connection settings, and no slot. */
+    StagingCopy startStreaming(String address) {
+        Commands.run("touch", data() + "/standby.signal");
+        return start(address, "-c primary_slot_name=");
+    }
+
+    private StagingCopy start(String address, String options) {
+        run(
+                "pg_ctl",
+                "--pgdata=" + data(),
+                "start",
+                "--wait",
+                "--log=" + folder.resolve("log"),
+                "--options=-c listen_addresses=%s -c unix_socket_directories=%s -c fsync=off %s"
+                        .formatted(address, folder, options));
+        return this;
+    }
+
+    /** Returns what pgbaton or a client would change on the copy: its settings and its rows. */
+    public String state() {
+        return run(
+                        "psql",
+                        "--no-psqlrc",
+                        "-At",
+                        "--host=" + folder,
+                        "--dbname=orders",
+                        "--command=select count(*) from pgbaton_load")
+                + run(
+                        "psql",
+                        "--no-psqlrc",
+                        "-At",
+                        "--host=" + folder,
+                        "--dbname=postgres",
+                        "--command=select max(at) from pgbaton.heartbeat")
+                + Commands.run("cat", data() + "/postgresql.auto.conf");
+    }
+
+    private String data() {
+        return folder.resolve("data").toString();
+    }
+
+    private String run(String program, String... arguments) {
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                "env",
+                                "HOME=/var/lib/postgresql",
+                                "PGPASSFILE=" + new Secrets(lab.run()).passFile(),
+                                lab.programs().folder() + program));
+        command.addAll(List.of(arguments));
+        return Commands.runAsPostgres("", command);
+    }
+
+    @Override
+    public void close() {
+        if (Files.exists(Path.of(data(), "postmaster.pid"))) {
+            run("pg_ctl", "--pgdata=" + data(), "stop", "--mode=immediate");
+        }
+        Commands.run("rm", "-rf", folder.toString());
+    }
+}
