@@ -1,6 +1,7 @@
 package io.pgbaton.pools.reconcile;
 
 import io.pgbaton.pools.domain.DatabaseState;
+import io.pgbaton.pools.domain.PoolUse;
 import io.pgbaton.pools.domain.ServerConnection;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +12,12 @@ public interface Console extends AutoCloseable {
 
     /** The databases by name. */
     Map<String, DatabaseState> databases() throws ConsoleFailure;
+
+    /** The use of each pool. */
+    List<PoolUse> pools() throws ConsoleFailure;
+
+    /** Closes a database's server connections as they are released; clients stay connected. */
+    void reconnect(String database) throws ConsoleFailure;
 
     /** The open connections to servers. */
     List<ServerConnection> servers() throws ConsoleFailure;

@@ -37,6 +37,7 @@ final class PgBouncerReconciler implements PoolReconciler {
     private final LastLook last;
     private final Runnable paused;
     private final PausesByHand byHand;
+    private final WelcomeReset welcome;
     private @Nullable PgBouncerPlan verified;
     private boolean unhardened;
 
@@ -58,6 +59,7 @@ final class PgBouncerReconciler implements PoolReconciler {
         this.reporter = reporter;
         this.last = last;
         this.paused = paused;
+        this.welcome = new WelcomeReset(clock);
         this.byHand = new PausesByHand(pgbouncer.maintenance(), clock);
     }
 
@@ -103,6 +105,9 @@ final class PgBouncerReconciler implements PoolReconciler {
             }
             if (actions.isEmpty()) {
                 loadCheck(target);
+                if (!queue && target.check() != null) {
+                    resetWelcome(databases);
+                }
                 byHand.calm();
                 return verified(plan);
             }
@@ -133,6 +138,13 @@ final class PgBouncerReconciler implements PoolReconciler {
         if (!Objects.equals(loaded, target.check())) {
             pgbouncer.console().reload();
             loaded = target.check();
+        }
+    }
+
+    private void resetWelcome(List<String> databases) throws ConsoleFailure {
+        for (String database : welcome.due(databases, pgbouncer.console().pools())) {
+            LOG.infof("renewing server connections %s database=%s", identity, database);
+            pgbouncer.console().reconnect(database);
         }
     }
 

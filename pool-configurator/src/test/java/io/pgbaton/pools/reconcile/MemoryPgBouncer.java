@@ -2,6 +2,7 @@ package io.pgbaton.pools.reconcile;
 
 import io.pgbaton.pools.domain.DatabaseState;
 import io.pgbaton.pools.domain.Fragment;
+import io.pgbaton.pools.domain.PoolUse;
 import io.pgbaton.pools.domain.ServerConnection;
 import java.io.IOException;
 import java.time.Duration;
@@ -164,6 +165,18 @@ final class MemoryPgBouncer {
             public boolean quiet(List<String> databases) {
                 synchronized (MemoryPgBouncer.this) {
                     return !inTransaction && paused.containsAll(databases);
+                }
+            }
+
+            @Override
+            public List<PoolUse> pools() {
+                return List.of();
+            }
+
+            @Override
+            public void reconnect(String database) {
+                synchronized (MemoryPgBouncer.this) {
+                    log.add("reconnect " + database);
                 }
             }
 

@@ -4,6 +4,7 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.NodeException.Kind;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.pools.domain.DatabaseState;
+import io.pgbaton.pools.domain.PoolUse;
 import io.pgbaton.pools.domain.ServerConnection;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -59,6 +60,20 @@ final class ConsoleAnswers {
     static boolean held(Rows rows) {
         return rows.values().stream()
                 .anyMatch(row -> !"active".equals(row.getFirst()) && "yes".equals(row.getLast()));
+    }
+
+    static List<PoolUse> pools(Rows rows) {
+        return IntStream.range(0, rows.size())
+                .mapToObj(
+                        row ->
+                                new PoolUse(
+                                        value(rows, row, "database"),
+                                        number(value(rows, row, "cl_waiting")),
+                                        number(value(rows, row, "sv_active")),
+                                        number(value(rows, row, "sv_idle"))
+                                                + number(value(rows, row, "sv_used"))
+                                                + number(value(rows, row, "sv_tested"))))
+                .toList();
     }
 
     static List<ServerConnection> servers(Rows rows) {

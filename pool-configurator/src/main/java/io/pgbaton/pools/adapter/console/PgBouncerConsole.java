@@ -7,6 +7,7 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.pools.domain.DatabaseState;
+import io.pgbaton.pools.domain.PoolUse;
 import io.pgbaton.pools.domain.ServerConnection;
 import io.pgbaton.pools.reconcile.Console;
 import io.pgbaton.pools.reconcile.ConsoleFailure;
@@ -78,6 +79,16 @@ public final class PgBouncerConsole implements Console {
     @Override
     public List<ServerConnection> servers() throws ConsoleFailure {
         return ConsoleAnswers.servers(query("SHOW SERVERS"));
+    }
+
+    @Override
+    public List<PoolUse> pools() throws ConsoleFailure {
+        return ConsoleAnswers.pools(query("SHOW POOLS"));
+    }
+
+    @Override
+    public void reconnect(String database) throws ConsoleFailure {
+        query("RECONNECT " + ConsoleAnswers.quoted(database));
     }
 
     @Override

@@ -1,0 +1,15 @@
+package io.pgbaton.pools.domain;
+
+/**
+ * A row of {@code SHOW POOLS}: one database and user.
+ *
+ * @param waiting the clients that wait for a server connection
+ * @param active the server connections that a client uses
+ * @param spare the other server connections that have logged in
+ */
+public record PoolUse(String database, int waiting, int active, int spare) {
+    /** Returns whether clients wait, and no server connection has logged in. */
+    public boolean starved() {
+        return waiting > 0 && active + spare == 0;
+    }
+}

@@ -1,0 +1,58 @@
+package io.pgbaton.pools.reconcile;
+
+import io.pgbaton.pools.domain.PoolUse;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Decides when PgBouncer has to rebuild the server parameters that it sends to a client at login.
+ *
+ * <p>Until a pool's first server login succeeds, PgBouncer appends the parameters of every attempt
+ * (1.24.1, proto.c, add_welcome_parameter). That includes attempts that the fragment's {@code
+ * connect_query} ends. After some 130 of them the PostgreSQL JDBC driver refuses the login as too
+ * long, and keeps doing so when the primary is back. {@code RECONNECT} discards the parameters, and
+ * closes server connections only when they are released.
+ */
+final class WelcomeReset {
+    /** Some 30 attempts with the recommended {@code server_login_retry}. */
+    private static final Duration STARVED = Duration.ofSeconds(3);
+
+    private final InstantSource clock;
+    private final Map<String, Instant> starvedSince = new HashMap<>();
+    private boolean first = true;
+
+    WelcomeReset(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /** Returns the databases that need a {@code RECONNECT} now. */
+    List<String> due(List<String> databases, List<PoolUse> pools) {
+        Instant now = clock.instant();
+        List<String> due = new ArrayList<>();
+        for (String database : databases) {
+            List<PoolUse> own =
+                    pools.stream().filter(pool -> pool.database().equals(database)).toList();
+            if (own.stream().anyMatch(PoolUse::starved)) {
+                starvedSince.putIfAbsent(database, now);
+                continue;
+            }
+            Instant since = starvedSince.remove(database);
+            if (since != null ? !now.isBefore(since.plus(STARVED)) : first && unused(own)) {
+                due.add(database);
+            }
+        }
+        first = false;
+        return due;
+    }
+
+    /** The attempts may have failed while no configurator ran; then no client gets through. */
+    private static boolean unused(List<PoolUse> pools) {
+        return pools.stream().anyMatch(pool -> pool.spare() > 0)
+                && pools.stream().allMatch(pool -> pool.active() == 0);
+    }
+}
