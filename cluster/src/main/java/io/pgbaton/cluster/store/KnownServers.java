@@ -99,6 +99,7 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
                         || (known != null && !known.sameAddress(facts.instance()));
         return contradiction(node, facts)
                 .or(() -> unarmed(node, facts))
+                .or(() -> demoted(node, facts))
                 .or(
                         () ->
                                 other
@@ -137,9 +138,16 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
                 : Optional.empty();
     }
 
-    /** Returns whether a server is writable at the primary's address, and is not that primary. */
+    /** A restored copy starts in recovery, and keeps its start time when it is promoted. */
+    private Optional<String> demoted(String node, ServerFacts facts) {
+        return isSealedPrimary(node, facts) && facts.standby() && server(node) != null
+                ? Optional.of("it is in recovery, and " + node + " is the primary")
+                : Optional.empty();
+    }
+
+    /** Returns whether a server answers in the primary's place, and is not that primary. */
     public boolean posesAsPrimary(String node, ServerFacts facts) {
-        return claimsPrimary(node, facts) && objection(node, facts).isPresent();
+        return isSealedPrimary(node, facts) && objection(node, facts).isPresent();
     }
 
     /** Returns the condition for pools. */
@@ -152,10 +160,12 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
      * A server with a later promise has taken part in a later recovery or restore, and the topology
      * no longer describes it.
      */
+    private boolean isSealedPrimary(String node, ServerFacts facts) {
+        return node.equals(topology.primary()) && facts.promised().compareTo(topology.epoch()) <= 0;
+    }
+
     private boolean claimsPrimary(String node, ServerFacts facts) {
-        return node.equals(topology.primary())
-                && !facts.standby()
-                && facts.promised().compareTo(topology.epoch()) <= 0;
+        return isSealedPrimary(node, facts) && !facts.standby();
     }
 
     private boolean alwaysSynchronous() {

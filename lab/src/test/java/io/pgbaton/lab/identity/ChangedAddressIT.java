@@ -139,7 +139,7 @@ class ChangedAddressIT {
             load.stop();
 
             // Then
-            assertThat(alert).contains("on timeline");
+            assertThat(alert).containsAnyOf("on timeline", "in recovery");
             assertThat(copy.state()).isEqualTo(untouched);
             assertThat(addresses.toReclone()).isEmpty();
             try (Connection connection =

@@ -132,12 +132,19 @@ public final class Identification {
         }
         return new Rejected(
                 facts,
-                (facts.standby()
-                                ? "it is a standby that does not stream from the identified primary, or has not caught up with it,"
-                                : "it is a primary that no identified standby streams from,")
-                        + " and pgbaton node prepare did not start it as "
+                missingProof(node, facts)
+                        + ", and pgbaton node prepare did not start it as "
                         + node,
                 true);
+    }
+
+    private String missingProof(String node, ServerFacts facts) {
+        if (!facts.standby()) {
+            return "it is a primary that no identified standby streams from";
+        }
+        return node.equals(known.topology().primary())
+                ? "it is in recovery although " + node + " is the primary"
+                : "it is a standby that does not stream from the identified primary, or has not caught up with it";
     }
 
     /** Every copy that is made after a start has that start's token, so a token counts once. */

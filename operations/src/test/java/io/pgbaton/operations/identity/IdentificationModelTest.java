@@ -192,6 +192,22 @@ class IdentificationModelTest {
         assertThat(scene.identify("pg2", false)).isInstanceOf(IdentityResult.Rejected.class);
     }
 
+    /** It would keep its start time when it is promoted. */
+    @Test
+    void I16_shouldRejectACopyInRecoveryAtThePrimarysOwnAddress() {
+        // Given
+        Scene scene = new Scene();
+        Scene.Simulated restored = scene.original("pg1").copy(50_000);
+        restored.socket = "pg1";
+        restored.standby = true;
+        scene.stop(scene.original("pg1"));
+        scene.place("pg1", restored, false);
+
+        // When, then
+        assertThat(scene.known().posesAsPrimary("pg1", restored.facts())).isTrue();
+        assertThat(scene.identify("pg1", false)).isInstanceOf(IdentityResult.Rejected.class);
+    }
+
     @Test
     void shouldAcceptARestartAtTheSameAddressUnlessThePrimaryHasChanged() {
         // Given
