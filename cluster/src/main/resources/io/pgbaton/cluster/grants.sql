@@ -97,7 +97,8 @@ end $$;
 
 -- Logs in at another node as a replication role, and disconnects. Returns libpq's error, or null on success.
 -- No statement is sent. The connection string cannot choose another role: libpq uses the last value of a
--- keyword, and an unfinished one at its end consumes only connect_timeout.
+-- keyword, and an unfinished one at its end consumes only connect_timeout. Without client_encoding, dblink
+-- would send SET, which a WAL sender logs as an error.
 create or replace function pgbaton.test_replication_login(role_name name, conninfo text) returns text
   language plpgsql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -113,7 +114,8 @@ create or replace function pgbaton.test_replication_login(role_name name, connin
       raise '% is not a replication role', role_name;
     end if;
     execute format('select %s.dblink_connect($1, $2)', dblink)
-      using 'pgbaton'::text, format('application_name=pgbaton-look %s connect_timeout=2 user=%s', conninfo, role_name);
+      using 'pgbaton'::text, format('application_name=pgbaton-look client_encoding=%s %s connect_timeout=2 user=%s',
+                                    getdatabaseencoding(), conninfo, role_name);
     execute format('select %s.dblink_disconnect($1)', dblink) using 'pgbaton'::text;
     return null;
   exception when sqlclient_unable_to_establish_sqlconnection then
