@@ -10,8 +10,8 @@ import io.pgbaton.connect.node.Sql;
 
 /**
  * The slot of a standby that was away for longer than its primary keeps WAL or slots ({@link
- * SlotInvalidation}). Without an archive that standby has to be copied anew, which makes the slot
- * anew ({@code pgbaton node prepare}). With one it can still catch up, and gets a slot that holds
+ * SlotInvalidation}). Without an archive that standby needs a new base backup, which recreates the
+ * slot ({@code pgbaton node prepare}). With one it can still catch up, and gets a slot that holds
  * what it needs then.
  */
 record LostSlot(NodeAccess access, DurabilityRule rule) {

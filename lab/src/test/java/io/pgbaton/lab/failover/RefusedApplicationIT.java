@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The primary refuses the application's logins through the pool, and accepts pgbaton's own. */
+@Tag("long-recovery")
 class RefusedApplicationIT {
 
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
@@ -56,7 +57,6 @@ class RefusedApplicationIT {
 
     /** No catalog that pgbaton may read shows this; the pool's attempts do. */
     @Test
-    @Tag("long-recovery")
     void shouldRaiseAnAlertWhenThePoolHasAnOldPassword() {
         // Given
         assertThat(served()).isTrue();

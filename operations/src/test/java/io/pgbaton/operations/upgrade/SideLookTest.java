@@ -80,7 +80,8 @@ class SideLookTest {
         slots = List.of(slot("4096", "t", "f"));
 
         // Then
-        assertThat(look(order()).against().getFirst()).contains("cannot catch up any more");
+        assertThat(look(order()).against().getFirst())
+                .contains("cannot catch up any more", "idle_replication_slot_timeout");
 
         // Given
         slots = List.of();
@@ -153,7 +154,7 @@ class SideLookTest {
     }
 
     private static List<@Nullable String> slot(String behind, String lost, String active) {
-        return Arrays.asList("orders", behind, "12 MB", lost, active, "0/2000");
+        return Arrays.asList("orders", behind, "12 MB", lost, active, "0/2000", "idle_timeout");
     }
 
     private SideLook look(MajorUpgrade order) {
@@ -191,7 +192,8 @@ class SideLookTest {
                                         "held",
                                         "lost",
                                         "active",
-                                        "confirmed"),
+                                        "confirmed",
+                                        "invalidation"),
                                 slots);
                     }
                     if (sql.startsWith("select application_name")) {
