@@ -126,7 +126,9 @@ public record SideLook(
             SideSlots slots, MajorUpgrade order, SchemaChanges.Question follower)
             throws NodeException {
         if (slots.lost()) {
-            return List.of("the log that it needs is gone, and it cannot catch up any more");
+            return List.of(
+                    "its replication slot was invalidated (%s), so it cannot catch up any more"
+                            .formatted(slots.lossCause()));
         }
         if (slots.behind() == null) {
             return List.of("no changes are kept for it");
