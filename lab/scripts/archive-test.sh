@@ -21,5 +21,5 @@ as postgres $bin/pg_ctl start -s -D data -l data/log -o "-c unix_socket_director
 for command in "$folder/pgbaton-command/pgbaton" ./linked; do
     said=$(as nobody "$command" check "host=localhost user=postgres") || :
     echo "$said"
-    [[ $said == "If localhost died now, nobody could take over"* ]]
+    [[ $said == "If localhost died now, no known standby could take over"* ]]
 done

@@ -216,8 +216,8 @@ class PsqlParityIT {
         assertThat(psql.out().strip()).as(psql.err()).isEqualTo("postgres postgres socket");
         assertThat(checked.said())
                 .as(checked.err())
-                .startsWith("If 10.77.0.1 died now, db2 could take over.")
-                .contains("/var/run/postgresql/.s.PGSQL.5432")
+                .startsWith("If 10.77.0.1 died now")
+                .contains("/var/run/postgresql/.s.PGSQL.5432", "db2: ssl is 'off'")
                 .doesNotContain("has no line for replication");
     }
 
