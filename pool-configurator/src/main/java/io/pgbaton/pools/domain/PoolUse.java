@@ -10,6 +10,11 @@ package io.pgbaton.pools.domain;
 public record PoolUse(String database, int waiting, int active, int spare) {
     /** Returns whether clients wait, and no server connection has logged in. */
     public boolean starved() {
-        return waiting > 0 && active + spare == 0;
+        return waiting > 0 && !connected();
+    }
+
+    /** Returns whether a server connection has logged in. */
+    public boolean connected() {
+        return active + spare > 0;
     }
 }

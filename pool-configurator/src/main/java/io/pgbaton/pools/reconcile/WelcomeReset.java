@@ -6,8 +6,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Decides when PgBouncer has to rebuild the server parameters that it sends to a client at login.
@@ -24,7 +26,7 @@ final class WelcomeReset {
 
     private final InstantSource clock;
     private final Map<String, Instant> starvedSince = new HashMap<>();
-    private boolean first = true;
+    private final Set<String> seenConnected = new HashSet<>();
 
     WelcomeReset(InstantSource clock) {
         this.clock = clock;
@@ -32,27 +34,26 @@ final class WelcomeReset {
 
     /** Returns the databases that need a {@code RECONNECT} now. */
     List<String> due(List<String> databases, List<PoolUse> pools) {
-        Instant now = clock.instant();
         List<String> due = new ArrayList<>();
         for (String database : databases) {
             List<PoolUse> own =
                     pools.stream().filter(pool -> pool.database().equals(database)).toList();
             if (own.stream().anyMatch(PoolUse::starved)) {
-                starvedSince.putIfAbsent(database, now);
-                continue;
-            }
-            Instant since = starvedSince.remove(database);
-            if (since != null ? !now.isBefore(since.plus(STARVED)) : first && unused(own)) {
+                starvedSince.putIfAbsent(database, clock.instant());
+            } else if (own.stream().anyMatch(PoolUse::connected) && needsReset(database, own)) {
                 due.add(database);
             }
         }
-        first = false;
         return due;
     }
 
-    /** The attempts may have failed while no configurator ran; then no client gets through. */
-    private static boolean unused(List<PoolUse> pools) {
-        return pools.stream().anyMatch(pool -> pool.spare() > 0)
-                && pools.stream().allMatch(pool -> pool.active() == 0);
+    /** Called only when a server login has succeeded; until then the parameters keep growing. */
+    private boolean needsReset(String database, List<PoolUse> own) {
+        Instant since = starvedSince.remove(database);
+        if (seenConnected.add(database)) {
+            // Logins may have failed for any time before this configurator started.
+            return since != null || own.stream().allMatch(pool -> pool.active() == 0);
+        }
+        return since != null && !clock.instant().isBefore(since.plus(STARVED));
     }
 }

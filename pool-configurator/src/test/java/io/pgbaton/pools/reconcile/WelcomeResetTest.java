@@ -11,16 +11,25 @@ class WelcomeResetTest {
     private static final PoolUse STARVED = new PoolUse("orders", 4, 0, 0);
     private static final PoolUse BUSY = new PoolUse("orders", 4, 20, 0);
     private static final PoolUse IDLE = new PoolUse("orders", 0, 0, 1);
+    private static final PoolUse EMPTY = new PoolUse("orders", 0, 0, 0);
 
     private Instant now = Instant.EPOCH;
     private final WelcomeReset reset = new WelcomeReset(() -> now);
 
     @Test
     void shouldReconnectOnceAfterServerLoginsHaveFailedForAWhile() {
-        assertThat(after(0, STARVED)).isEmpty();
+        assertThat(after(0, BUSY)).isEmpty();
+        assertThat(after(1, STARVED)).isEmpty();
+        assertThat(after(1, EMPTY)).isEmpty();
         assertThat(after(60, STARVED)).isEmpty();
         assertThat(after(1, IDLE)).containsExactly("orders");
         assertThat(after(1, IDLE)).isEmpty();
+    }
+
+    @Test
+    void shouldReconnectWhenLoginsRecoverJustAfterTheConfiguratorStarts() {
+        assertThat(after(0, STARVED)).isEmpty();
+        assertThat(after(1, BUSY)).containsExactly("orders");
     }
 
     @Test
@@ -33,7 +42,8 @@ class WelcomeResetTest {
 
     @Test
     void shouldReconnectAnUnusedPoolOnlyWhenTheConfiguratorStarts() {
-        assertThat(after(0, IDLE)).containsExactly("orders");
+        assertThat(after(0, EMPTY)).isEmpty();
+        assertThat(after(1, IDLE)).containsExactly("orders");
         assertThat(after(60, IDLE)).isEmpty();
     }
 
