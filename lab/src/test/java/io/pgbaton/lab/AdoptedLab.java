@@ -133,7 +133,13 @@ public sealed class AdoptedLab
     /** The clients write again. */
     public void awaitWrites(LoadClient load) {
         long enough = load.acknowledgedCount() + 200;
-        Await.until("the clients to write", SOON, () -> load.acknowledgedCount() >= enough);
+        Await.until(
+                () ->
+                        "the clients to write; their errors: "
+                                + load.report(System.nanoTime()).errors(),
+                SOON,
+                Duration.ofMillis(10),
+                () -> load.acknowledgedCount() >= enough);
     }
 
     /** The clients write again, to this primary and no other; nothing acknowledged is lost. */

@@ -3,6 +3,7 @@ package io.pgbaton.lab.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,6 +116,7 @@ class PatroniCheckIT {
                         host.data(),
                         Stranger.programs(17),
                         Strangers.PASSWORD));
+        Commands.run("chown", "postgres", host.file("patroni.yml").toString());
         daemon(host, "patroni patroni.yml");
     }
 
@@ -126,6 +128,7 @@ class PatroniCheckIT {
         Await.until(
                 "Patroni to list a " + role,
                 SOON,
+                Duration.ofSeconds(1),
                 () -> {
                     try {
                         return host.run("/usr/bin/patronictl", "-c", "patroni.yml", "list")

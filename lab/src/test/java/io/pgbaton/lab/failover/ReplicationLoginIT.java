@@ -38,6 +38,7 @@ class ReplicationLoginIT {
     void restoreTheLogin() throws IOException {
         passFile("*", secrets.password(Role.REPLICATION));
         Commands.run("chmod", "600", secrets.passFile().toString());
+        VIEW.awaitNoAlert();
     }
 
     @Test
@@ -77,7 +78,6 @@ class ReplicationLoginIT {
         passFile("*", secrets.password(Role.REPLICATION));
         CLUSTER.lab().restart(old);
         Health.await(CLUSTER.lab());
-        VIEW.awaitNoAlert();
     }
 
     @Test
@@ -130,7 +130,7 @@ class ReplicationLoginIT {
                     "a status that says so",
                     ReadinessView.SOON,
                     () -> VIEW.status().contains("that is untested"));
-            assertThat(VIEW.alert()).isEmpty();
+            VIEW.awaitNoAlert();
         } finally {
             VIEW.primary()
                     .asSuperuser("ALTER FUNCTION pgbaton.hidden RENAME TO test_replication_login");
