@@ -89,6 +89,7 @@ connection=$(sed -n 's/.*toolbox psql "\(.*\)"$/\1/p' "$results/lab.log")
 connection=${connection/\$(cat */$(cat "$(sed -n 's/.*(cat \(.*\)).*/\1/p' <<<"$connection")")}
 etcd=$(tr '\0' '\n' <"/proc/$(service coordinator-1)/cmdline" | sed -n 's/^-Dpgbaton.etcd.endpoints=//p')
 older toolbox psql --no-psqlrc --quiet --command='create table written (id bigint primary key)' "$connection"
+: >"$results/acknowledged"
 # shellcheck disable=SC2016 # expands there
 older toolbox sh -c 'number=0
     while :; do
