@@ -23,7 +23,7 @@ enum Objection {
     LAGGING("is %d bytes behind"),
     REPLAY_PAUSED("has its replay paused"),
     REPLAY_LAGGING("has %d bytes to replay"),
-    NOT_READY("%s"),
+    NOT_READY("is not ready: %s"),
     DELAYED("applies WAL with a delay"),
     SUPERSEDED_BRANCH("has WAL of an abandoned candidate, which %s superseded in epoch %s"),
     UNKNOWN_BRANCH(
