@@ -34,8 +34,7 @@ class PatroniCheckIT {
               verify_client: required
             ctl: { cacert: %4$s/ca.crt, certfile: %4$s/rsa.crt, keyfile: %4$s/rsa.key }
             bootstrap:
-              initdb: [data-checksums, no-sync]
-              dcs: { ttl: 20, loop_wait: 1, retry_timeout: 3, synchronous_mode: true, synchronous_mode_strict: "on" }
+              dcs: { ttl: 20, loop_wait: 1, retry_timeout: 9, synchronous_mode: true, synchronous_mode_strict: "on" }
             postgresql:
               listen: "0.0.0.0:5432"
               connect_address: "%2$s:5432"
@@ -52,8 +51,9 @@ class PatroniCheckIT {
     @Test
     void shouldPredictThatCommitsHangAndAdviseWhatIsStillMissing() throws IOException {
         try (Strangers servers = Strangers.of(17)) {
-            // Given
-            Stranger db1 = servers.host();
+            // Given: an existing database, because Patroni exits if a new one starts slowly
+            Stranger db1 = servers.primary();
+            db1.run("pg_ctl", "stop", "-D", db1.data());
             Stranger db2 = servers.host();
             Stranger store = servers.host();
             Path tls = OpensslFiles.create(store.file("tls"), "IP:10.77.0.1,IP:10.77.0.2");
@@ -93,7 +93,7 @@ class PatroniCheckIT {
 
             db1.kill();
             db2.await("not pg_is_in_recovery()");
-            daemon(db2, "psql -h %s -c 'create table orders ()'".formatted(db2.data()));
+            daemon(db2, "psql -h %s -c 'create table waiting ()'".formatted(db2.data()));
             db2.await(
                     "exists (select from pg_stat_activity where wait_event = 'SyncRep' and query like 'create table%')");
         }
