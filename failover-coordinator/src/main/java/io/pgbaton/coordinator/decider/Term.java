@@ -186,9 +186,10 @@ final class Term implements Runnable {
 
     /**
      * Spec and hold are written by people: the revisions that a transaction expects must be theirs.
+     * The view's revision decreases when etcd has lost data.
      */
     private boolean peopleChanged(ClusterView view) {
-        return view.revision() > bookRevision && !book.requests().knows(view);
+        return view.revision() != bookRevision && !book.requests().knows(view);
     }
 
     private Engine engine(ClusterSpec spec) {

@@ -5,13 +5,16 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
+import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.adapter.EvidenceFeed;
 import io.pgbaton.coordinator.adapter.PoolFeed;
@@ -20,13 +23,16 @@ import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.recovery.Timing;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.TopologyChanged;
+import io.pgbaton.operations.orders.RestoreOrders;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -47,11 +53,8 @@ class TermTest {
     private final MemoryStore store = new MemoryStore();
     private final List<Event> told = new CopyOnWriteArrayList<>();
     private final EvidenceFeed evidence = new EvidenceFeed();
-    private final Term term =
-            new Term(
-                    context(),
-                    new Fence(Key.decider("orders"), 42),
-                    store.lease(Duration.ofHours(1)));
+    private volatile ClusterView view = view(1, null);
+    private final Term term = new Term(context(), elect(), store.lease(Duration.ofHours(1)));
 
     @AfterEach
     void end() {
@@ -83,11 +86,46 @@ class TermTest {
                                 "failover: dead"));
     }
 
+    /** A term can begin with the view from before etcd lost its data. */
+    @Test
+    void shouldSeeARequestAfterTheRevisionHasGoneBack() {
+        // Given
+        view = view(191, new Versioned<>(plannedRestore(), 150, 190));
+        Thread.ofVirtual().start(term);
+        await().until(() -> store.get(Key.refusal("orders")).isPresent());
+
+        // When
+        store.put(Key.restoration("orders"), plannedRestore());
+        Versioned<Restoration> stored = store.get(Key.restoration("orders")).orElseThrow();
+        view = view(stored.modRevision(), stored);
+
+        // Then
+        await().untilAsserted(
+                        () ->
+                                assertThat(
+                                                store.get(Key.restoration("orders"))
+                                                        .orElseThrow()
+                                                        .value()
+                                                        .answer())
+                                        .contains("pg1"));
+    }
+
+    private Fence elect() {
+        Key<Member> key = Key.decider("orders");
+        store.put(key, new Member("coordinator-1", "localhost:8082", Instant.EPOCH));
+        return new Fence(key, store.get(key).orElseThrow().createRevision());
+    }
+
+    private Restoration plannedRestore() {
+        return new RestoreOrders(store, "orders", Clock.systemUTC())
+                .plan(SPEC, new RestoreOrders.Wish("ann", null, null, Set.of(), false));
+    }
+
     private DeciderContext context() {
         return new DeciderContext(
                 "orders",
                 store,
-                () -> Optional.of(view()),
+                () -> Optional.of(view),
                 evidence,
                 new PoolFeed(),
                 new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 1, Optional::empty),
@@ -100,9 +138,9 @@ class TermTest {
                 host -> {});
     }
 
-    private static ClusterView view() {
+    private static ClusterView view(long revision, @Nullable Versioned<Restoration> restore) {
         return new ClusterView(
-                "orders", 1, SPEC, null, null, null, null, null, null, null, null, null, null, null,
-                null, null, null);
+                "orders", revision, SPEC, null, null, null, null, null, null, null, null, null,
+                null, restore, null, null, null);
     }
 }
