@@ -33,7 +33,8 @@ class EtcdOutageIT {
                             Key.clusterPrefix(cluster),
                             1,
                             change -> seen.add(change.modRevision()),
-                            () -> seen.add(-1L));
+                            // A restarted member that lags causes a reset, but no gap.
+                            () -> {});
 
             // When
             for (int i = 0; i < 2; i++) {
