@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.SiteNote;
 import io.pgbaton.cluster.domain.SiteRecord;
 import io.pgbaton.cluster.domain.Topology;
@@ -113,6 +114,30 @@ public record SiteSight(
                                         && !(node.getKey().equals(topology.primary())
                                                 && node.getValue().takesWrites()));
         return found.keySet();
+    }
+
+    /**
+     * Returns the nodes of this site that still need the rewind or re-clone that a note asks for.
+     * The note can be out of date, for example if the link failed just after a rewind.
+     */
+    public SortedMap<String, Rejoin.How> stillAstray(SiteNote.Serving note) {
+        Set<String> following = onTheLine(note.topology());
+        SortedMap<String, Rejoin.How> astray = new TreeMap<>(note.astray());
+        astray.keySet().removeIf(node -> following.contains(node) || spec.node(node).isEmpty());
+        astray.entrySet()
+                .removeIf(
+                        node ->
+                                node.getValue() == Rejoin.How.REWOUND
+                                        && hasReplayed(node.getKey(), note.topology()));
+        return astray;
+    }
+
+    /** A node that has replayed an epoch's marker has not diverged from that epoch's primary. */
+    private boolean hasReplayed(String node, Topology topology) {
+        return of(node).map(NodeLook::marker)
+                .filter(marker -> marker.epoch().equals(topology.epoch()))
+                .filter(marker -> marker.node().equals(topology.primary()))
+                .isPresent();
     }
 
     /**

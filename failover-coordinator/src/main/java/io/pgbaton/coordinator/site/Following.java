@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
 
@@ -131,20 +130,21 @@ final class Following {
         }
         Set<String> following = sight.onTheLine(topology);
 
-        note.map(theirs -> new TreeMap<>(theirs.astray()))
+        note.map(sight::stillAstray)
                 .ifPresent(
                         astray -> {
-                            astray.keySet()
-                                    .removeIf(
-                                            node ->
-                                                    following.contains(node)
-                                                            || site.spec().node(node).isEmpty());
                             book.record(record -> record.withAstray(astray));
-                            astray.forEach(
-                                    (node, cure) ->
-                                            sight.of(node)
-                                                    .ifPresent(
-                                                            look -> restarts.astray(node, cure)));
+                            // A restarted node needs the far primary, and cannot take over
+                            // meanwhile.
+                            if (sight.of(topology.primary()).isPresent()) {
+                                astray.forEach(
+                                        (node, cure) ->
+                                                sight.of(node)
+                                                        .ifPresent(
+                                                                look ->
+                                                                        restarts.astray(
+                                                                                node, cure)));
+                            }
                         });
         stopWrites(sight);
         following.forEach(

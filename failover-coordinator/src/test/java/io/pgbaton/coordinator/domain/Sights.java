@@ -66,6 +66,12 @@ final class Sights {
         return this;
     }
 
+    /** A standby that has replayed an epoch's marker, and has no WAL receiver now. */
+    Sights disconnected(String node, long epoch, String primary) {
+        looks.put(node, look(true, null, new Marker(new Epoch(epoch), primary, Lsn.ZERO), NOON));
+        return this;
+    }
+
     Sights refusing(String... nodes) {
         refusing.addAll(List.of(nodes));
         return this;

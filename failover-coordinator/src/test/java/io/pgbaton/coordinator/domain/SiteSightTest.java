@@ -1,0 +1,32 @@
+package io.pgbaton.coordinator.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteNote;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SiteSightTest {
+
+    private final Sights siteB = new Sights("b", "");
+
+    @Test
+    void shouldNotRewindANodeAgainWhenTheLinkFailsAfterItsRewind() {
+        siteB.disconnected("pg4", 1, "pg1").disconnected("pg5", 2, "pg2");
+
+        assertThat(siteB.now().stillAstray(note(Rejoin.How.REWOUND))).containsOnlyKeys("pg4");
+    }
+
+    @Test
+    void shouldRecloneANodeThatLacksWalUnlessItStreams() {
+        siteB.standby("pg4", 2, "pg2", 0).disconnected("pg5", 2, "pg2");
+
+        assertThat(siteB.now().stillAstray(note(Rejoin.How.RECLONED))).containsOnlyKeys("pg5");
+    }
+
+    private static SiteNote.Serving note(Rejoin.How remedy) {
+        return new SiteNote.Serving(
+                Sights.topology(2, "pg2", "pg3"), Map.of("pg4", remedy, "pg5", remedy), null);
+    }
+}
