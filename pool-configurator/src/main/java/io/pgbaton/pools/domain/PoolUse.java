@@ -6,8 +6,9 @@ package io.pgbaton.pools.domain;
  * @param waiting the clients that wait for a server connection
  * @param active the server connections that a client uses
  * @param spare the other server connections that have logged in
+ * @param loggingIn the server connections that are still logging in
  */
-public record PoolUse(String database, int waiting, int active, int spare) {
+public record PoolUse(String database, int waiting, int active, int spare, int loggingIn) {
     /** Returns whether clients wait, and no server connection has logged in. */
     public boolean starved() {
         return waiting > 0 && !connected();

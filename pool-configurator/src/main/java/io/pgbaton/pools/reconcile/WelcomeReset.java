@@ -26,7 +26,8 @@ final class WelcomeReset {
 
     private final InstantSource clock;
     private final Map<String, Instant> starvedSince = new HashMap<>();
-    private final Set<String> seenConnected = new HashSet<>();
+    private final Set<String> pending = new HashSet<>();
+    private boolean first = true;
 
     WelcomeReset(InstantSource clock) {
         this.clock = clock;
@@ -39,21 +40,35 @@ final class WelcomeReset {
             List<PoolUse> own =
                     pools.stream().filter(pool -> pool.database().equals(database)).toList();
             if (own.stream().anyMatch(PoolUse::starved)) {
-                starvedSince.putIfAbsent(database, clock.instant());
-            } else if (own.stream().anyMatch(PoolUse::connected) && needsReset(database, own)) {
+                Instant now = clock.instant();
+                Instant since = starvedSince.computeIfAbsent(database, _ -> now);
+                // Logins may have failed for any time before this configurator started.
+                if (first || !now.isBefore(since.plus(STARVED))) {
+                    pending.add(database);
+                }
+                continue;
+            }
+            starvedSince.remove(database);
+            if (first && unused(own)) {
+                pending.add(database);
+            }
+            if (settled(own) && pending.remove(database)) {
                 due.add(database);
             }
         }
+        first = false;
         return due;
     }
 
-    /** Called only when a server login has succeeded; until then the parameters keep growing. */
-    private boolean needsReset(String database, List<PoolUse> own) {
-        Instant since = starvedSince.remove(database);
-        if (seenConnected.add(database)) {
-            // Logins may have failed for any time before this configurator started.
-            return since != null || own.stream().allMatch(pool -> pool.active() == 0);
-        }
-        return since != null && !clock.instant().isBefore(since.plus(STARVED));
+    /** {@code RECONNECT} aborts a server login in progress, which can fail a client's statement. */
+    private static boolean settled(List<PoolUse> pools) {
+        return pools.stream().anyMatch(PoolUse::connected)
+                && pools.stream().allMatch(pool -> pool.loggingIn() == 0);
+    }
+
+    /** After failed logins that no configurator saw, no JDBC client gets through. */
+    private static boolean unused(List<PoolUse> pools) {
+        return pools.stream().anyMatch(PoolUse::connected)
+                && pools.stream().allMatch(pool -> pool.active() == 0);
     }
 }

@@ -8,10 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WelcomeResetTest {
-    private static final PoolUse STARVED = new PoolUse("orders", 4, 0, 0);
-    private static final PoolUse BUSY = new PoolUse("orders", 4, 20, 0);
-    private static final PoolUse IDLE = new PoolUse("orders", 0, 0, 1);
-    private static final PoolUse EMPTY = new PoolUse("orders", 0, 0, 0);
+    private static final PoolUse STARVED = new PoolUse("orders", 4, 0, 0, 0);
+    private static final PoolUse BUSY = new PoolUse("orders", 4, 20, 0, 0);
+    private static final PoolUse IDLE = new PoolUse("orders", 0, 0, 1, 0);
+    private static final PoolUse EMPTY = new PoolUse("orders", 0, 0, 0, 0);
 
     private Instant now = Instant.EPOCH;
     private final WelcomeReset reset = new WelcomeReset(() -> now);
@@ -20,8 +20,9 @@ class WelcomeResetTest {
     void shouldReconnectOnceAfterServerLoginsHaveFailedForAWhile() {
         assertThat(after(0, BUSY)).isEmpty();
         assertThat(after(1, STARVED)).isEmpty();
-        assertThat(after(1, EMPTY)).isEmpty();
         assertThat(after(60, STARVED)).isEmpty();
+        assertThat(after(1, EMPTY)).isEmpty();
+        assertThat(after(1, new PoolUse("orders", 0, 0, 1, 1))).isEmpty();
         assertThat(after(1, IDLE)).containsExactly("orders");
         assertThat(after(1, IDLE)).isEmpty();
     }
@@ -42,13 +43,21 @@ class WelcomeResetTest {
 
     @Test
     void shouldReconnectAnUnusedPoolOnlyWhenTheConfiguratorStarts() {
-        assertThat(after(0, EMPTY)).isEmpty();
-        assertThat(after(1, IDLE)).containsExactly("orders");
+        assertThat(after(0, IDLE)).containsExactly("orders");
         assertThat(after(60, IDLE)).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheFirstConnectionsOfAPoolThatWasEmpty() {
+        assertThat(after(0, EMPTY)).isEmpty();
+        assertThat(after(1, STARVED)).isEmpty();
+        assertThat(after(1, EMPTY)).isEmpty();
+        assertThat(after(60, STARVED)).isEmpty();
+        assertThat(after(1, IDLE)).isEmpty();
     }
 
     private List<String> after(int seconds, PoolUse use) {
         now = now.plusSeconds(seconds);
-        return reset.due(List.of("orders"), List.of(use, new PoolUse("other", 1, 0, 0)));
+        return reset.due(List.of("orders"), List.of(use, new PoolUse("other", 1, 0, 0, 0)));
     }
 }

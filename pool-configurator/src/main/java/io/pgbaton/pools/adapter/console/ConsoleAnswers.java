@@ -72,7 +72,8 @@ final class ConsoleAnswers {
                                         number(value(rows, row, "sv_active")),
                                         number(value(rows, row, "sv_idle"))
                                                 + number(value(rows, row, "sv_used"))
-                                                + number(value(rows, row, "sv_tested"))))
+                                                + number(value(rows, row, "sv_tested")),
+                                        number(value(rows, row, "sv_login"))))
                 .toList();
     }
 
