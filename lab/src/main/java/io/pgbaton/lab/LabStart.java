@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -35,8 +36,9 @@ import java.util.function.Supplier;
  *
  * <ol>
  *   <li>Every port is tried before anything starts.
- *   <li>The foundations (PostgreSQL, etcd, Kafka, PgBouncer) start together; the first primary gets
- *       this run's passwords as soon as it answers, upon which the standbys' streams succeed.
+ *   <li>The foundations (PostgreSQL, etcd, Kafka, PgBouncer) start together, except that standbys
+ *       wait until the first primary has this run's passwords. They would otherwise retry their
+ *       login ten times a second in the real-time class, and leave no CPU for setting them.
  *   <li>The services start when the foundations are ready.
  * </ol>
  */
@@ -122,18 +124,21 @@ final class LabStart {
 
     private void together(List<Server> servers, Consumer<String> progress) {
         long begin = System.nanoTime();
+        CountDownLatch passwords =
+                new CountDownLatch((int) servers.stream().filter(LabStart::isFirstPrimary).count());
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> futures = new ArrayList<>();
             for (Server server : servers) {
                 futures.add(
                         threads.submit(
                                 () -> {
-                                    first(server);
+                                    first(server, passwords);
                                     progress.accept(
                                             "%-14s ready after %.1f s"
                                                     .formatted(
                                                             server.name(),
                                                             (System.nanoTime() - begin) / 1e9));
+                                    return server;
                                 }));
             }
             try {
@@ -155,13 +160,24 @@ final class LabStart {
         }
     }
 
-    private void first(Server server) {
+    private static boolean isFirstPrimary(Server server) {
+        return server instanceof PostgresServer node && node.upstream().isEmpty();
+    }
+
+    private void first(Server server, CountDownLatch passwords) throws InterruptedException {
         requireGoingOn();
         server.prepare();
-        launch(server);
-        if (server instanceof PostgresServer node && node.upstream().isEmpty()) {
+        if (server instanceof PostgresServer node && isFirstPrimary(node)) {
+            launch(node);
             node.setPasswords();
+            passwords.countDown();
+            return;
         }
+        // Patroni retries slowly, and needs longer to start.
+        if (server instanceof PostgresServer standby && standby.patroni() == null) {
+            passwords.await();
+        }
+        launch(server);
         if (server instanceof S3Server s3) {
             s3.makeBucket();
         }
