@@ -50,9 +50,6 @@ import picocli.CommandLine.ScopeType;
         })
 public final class Pgbaton {
 
-    private static final String DEFAULT_ETCD =
-            "http://127.0.0.41:2379,http://127.0.0.42:2379,http://127.0.0.43:2379";
-
     private final CommandServices external;
     private final PrintWriter out;
     private final PrintWriter err;
@@ -62,11 +59,11 @@ public final class Pgbaton {
             scope = ScopeType.INHERIT,
             split = ",",
             paramLabel = "HOST:PORT",
-            defaultValue = "${env:PGBATON_ETCD:-" + DEFAULT_ETCD + "}",
+            defaultValue = "${env:PGBATON_ETCD:-127.0.0.1:2379}",
             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
             description =
-                    "etcd's members, separated by commas (environment: PGBATON_ETCD; default: the"
-                            + " lab's, 127.0.0.41-43:2379).")
+                    "etcd's members, separated by commas (environment: PGBATON_ETCD; default:"
+                            + " 127.0.0.1:2379).")
     private List<String> etcd = List.of();
 
     @Mixin private final EtcdOptions etcdOptions = new EtcdOptions();
@@ -75,9 +72,9 @@ public final class Pgbaton {
             names = "--kafka",
             scope = ScopeType.INHERIT,
             paramLabel = "HOST:PORT",
-            defaultValue = "${env:PGBATON_KAFKA:-127.0.0.31:9092}",
+            defaultValue = "${env:PGBATON_KAFKA:-127.0.0.1:9092}",
             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
-            description = "Kafka's brokers (environment: PGBATON_KAFKA; default: 127.0.0.31:9092).")
+            description = "Kafka's brokers (environment: PGBATON_KAFKA; default: 127.0.0.1:9092).")
     private String kafka = "";
 
     @Option(
@@ -96,12 +93,11 @@ public final class Pgbaton {
             scope = ScopeType.INHERIT,
             split = ",",
             paramLabel = "HOST:PORT",
-            defaultValue =
-                    "${env:PGBATON_MONITORS:-127.0.0.51:8081,127.0.0.52:8081,127.0.0.53:8081}",
+            defaultValue = "${env:PGBATON_MONITORS:-}",
             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
             description =
-                    "Health-monitors to ask when etcd cannot tell where they are (environment:"
-                            + " PGBATON_MONITORS; default: 127.0.0.51-53:8081).")
+                    "Health-monitors that status queries while etcd is unavailable (environment:"
+                            + " PGBATON_MONITORS; default: none).")
     private List<String> monitors = List.of();
 
     @Mixin private final HttpOptions httpOptions = new HttpOptions();
@@ -183,7 +179,7 @@ public final class Pgbaton {
     }
 
     public List<String> monitors() {
-        return monitors;
+        return monitors.stream().filter(address -> !address.isBlank()).toList();
     }
 
     /** What each of these monitors sees. */

@@ -121,7 +121,12 @@ public final class StatusCommand implements Callable<Integer> {
                                     + String.join(",", top.etcd())
                                     + "; start its members, or correct --etcd");
         }
-        if (seen.isEmpty()) {
+        if (top.monitors().isEmpty()) {
+            top.err()
+                    .println(
+                            "to see the nodes without etcd, list the health-monitors in --monitors"
+                                    + " host:port,host:port or in PGBATON_MONITORS");
+        } else if (seen.isEmpty()) {
             reader.notes().forEach(top.err()::println);
             top.err()
                     .println(

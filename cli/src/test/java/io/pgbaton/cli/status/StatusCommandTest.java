@@ -276,6 +276,22 @@ class StatusCommandTest {
     }
 
     @Test
+    void shouldContactNoMonitorWithoutEtcdUnlessOneIsNamed() {
+        // Given: monitors answer at the lab's addresses
+        console.store.away(true);
+
+        // When
+        int exit = console.run("status");
+
+        // Then
+        assertThat(exit).isEqualTo(1);
+        assertThat(console.out()).isEmpty();
+        assertThat(console.err())
+                .contains("asked: 127.0.0.1:2379;", "--monitors", "PGBATON_MONITORS")
+                .doesNotContain("127.0.0.5");
+    }
+
+    @Test
     void shouldPrintJson() {
         // When
         console.run("status", "--json");

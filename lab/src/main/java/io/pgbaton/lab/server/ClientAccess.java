@@ -35,14 +35,15 @@ public record ClientAccess(RunFolder run) {
     /** The environment of the pgbaton command. */
     public Map<String, String> command() {
         Map<String, String> environment = new LinkedHashMap<>(etcd(Certificates.COMMAND));
+        String scheme = certificates().made() ? "https://" : "";
+        environment.put(
+                "PGBATON_MONITORS",
+                IntStream.rangeClosed(1, 3)
+                        .mapToObj(ServiceKind.HEALTH_MONITOR::address)
+                        .map(address -> scheme + address + ":8081")
+                        .collect(Collectors.joining(",")));
         if (certificates().made()) {
             environment.putAll(http());
-            environment.put(
-                    "PGBATON_MONITORS",
-                    IntStream.rangeClosed(1, 3)
-                            .mapToObj(ServiceKind.HEALTH_MONITOR::address)
-                            .map(address -> "https://" + address + ":8081")
-                            .collect(Collectors.joining(",")));
             environment.put(
                     "PGBATON_KAFKA_CONFIG", run.secrets().resolve("kafka.properties").toString());
         }
