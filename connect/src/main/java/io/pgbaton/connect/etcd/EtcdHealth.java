@@ -60,7 +60,8 @@ final class EtcdHealth implements AutoCloseable {
         for (EtcdMember member : members.all()) {
             (member.reachable() ? reachable : unreachable).add(member.toString());
         }
-        return new StoreHealth(System.nanoTime() - answeredAt <= quorumFor, reachable, unreachable);
+        long valid = quorumFor + members.slack().toNanos();
+        return new StoreHealth(System.nanoTime() - answeredAt <= valid, reachable, unreachable);
     }
 
     @Override

@@ -142,7 +142,7 @@ final class EtcdLease implements Lease {
                 Thread.sleep(Duration.ofNanos(Math.max(0, next - System.nanoTime())));
                 long started = System.nanoTime();
                 next = started + interval;
-                Duration budget = Duration.ofNanos(Math.min(interval, remaining().toNanos()));
+                Duration budget = remaining();
                 if (budget.isPositive()) {
                     Renewal renewal = members.ask("renew lease", budget, this::attempt);
                     renewed(renewal);

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class EtcdMember {
 
+    /** How long a probe of a failing member waits. A slower member counts as unavailable. */
+    private static final Duration SLOWEST_ANSWER = Duration.ofSeconds(5);
+
     private final Endpoint endpoint;
     private final ManagedChannel channel;
     private final @Nullable EtcdLogin login;
@@ -29,6 +32,7 @@ final class EtcdMember {
     private volatile @Nullable CallFailed failure;
     private volatile @Nullable String refusal;
     private volatile long failingSince;
+    private volatile long answeredCallAt = System.nanoTime();
     private volatile long renewedAt = System.nanoTime();
     private volatile long roundTrip = Long.MAX_VALUE;
 
@@ -57,14 +61,14 @@ final class EtcdMember {
 
     /**
      * Sends a read that a quorum answers: how long it takes says how long the others may. After a
-     * failure its deadline is longer than any way, for that may have changed.
+     * failure it waits much longer, to find out whether the member is only slow.
      */
     <Q, A> CompletableFuture<A> probe(MethodDescriptor<Q, A> method, Q request) {
         Answer<A> answer = new Answer<>();
         ClientCalls.asyncUnaryCall(
                 channel.newCall(
                         method,
-                        answer.sent.on(within(failure == null ? attempt() : timings.budget()))),
+                        answer.sent.on(within(failure == null ? attempt() : SLOWEST_ANSWER))),
                 request,
                 answer);
         return answer.future.thenApply(
@@ -107,14 +111,14 @@ final class EtcdMember {
         return roundTrip;
     }
 
-    /** How long an answer may take: twice the way to a quorum, and what a busy machine needs. */
+    /** How long an answer may take: a fixed allowance, and twice the recent latency. */
     Duration attempt() {
         return quorumLatency.known()
-                ? timings.attempt().plus(quorumLatency.time().multipliedBy(2))
+                ? timings.attempt().plus(quorumLatency().multipliedBy(2))
                 : timings.budget();
     }
 
-    /** How long an answer takes at rest; zero while that is not known. */
+    /** Returns how long recent answers have taken; zero while that is not known. */
     Duration quorumLatency() {
         return quorumLatency.time();
     }
@@ -174,7 +178,8 @@ final class EtcdMember {
                 .withCallCredentials(login);
     }
 
-    private void succeeded() {
+    private void succeeded(long askedAt) {
+        answeredCallAt = askedAt;
         failure = null;
         refusal = null;
     }
@@ -187,7 +192,8 @@ final class EtcdMember {
         }
         if (failed.definite()) {
             failure = null;
-        } else {
+        } else if (askedAt - answeredCallAt >= 0) {
+            // A call that fails after a newer one has succeeded says nothing about the member.
             if (failure == null) {
                 failingSince = System.nanoTime();
             }
@@ -211,7 +217,7 @@ final class EtcdMember {
         @Override
         public void onNext(A value) {
             roundTrip = Math.min(roundTrip, System.nanoTime() - asked);
-            succeeded();
+            succeeded(asked);
             future.complete(value);
         }
 

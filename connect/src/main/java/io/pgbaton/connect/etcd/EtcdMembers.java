@@ -51,6 +51,16 @@ final class EtcdMembers {
         preferred = member;
     }
 
+    /** Returns how long a request may take in all; longer while etcd or this process is slow. */
+    Duration budget() {
+        return timings.budget().plus(slack());
+    }
+
+    /** Returns the extra time that the recent latency of the preferred member calls for. */
+    Duration slack() {
+        return inOrder().getFirst().quorumLatency().multipliedBy(2);
+    }
+
     /** Those that answer first, of them those that answered fastest. */
     List<EtcdMember> nearest() {
         return inOrder().stream()
@@ -132,14 +142,12 @@ final class EtcdMembers {
      * @throws CallFailed when etcd will definitely not have it
      */
     <A> A once(String what, Function<EtcdMember, CompletableFuture<A>> call) {
-        long end = System.nanoTime() + timings.budget().toNanos();
+        long end = System.nanoTime() + budget().toNanos();
         while (true) {
             CallFailed last = null;
             for (EtcdMember member : inOrder()) {
                 try {
-                    A answer =
-                            call.apply(member)
-                                    .get(timings.budget().toMillis(), TimeUnit.MILLISECONDS);
+                    A answer = call.apply(member).get(budget().toMillis(), TimeUnit.MILLISECONDS);
                     preferred = member;
                     return answer;
                 } catch (ExecutionException e) {
@@ -170,8 +178,7 @@ final class EtcdMembers {
      */
     <Q, A> A only(EtcdMember member, String what, MethodDescriptor<Q, A> method, Q request) {
         try {
-            return member.call(method, request)
-                    .get(timings.budget().toMillis(), TimeUnit.MILLISECONDS);
+            return member.call(method, request).get(budget().toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw CallFailed.unavailable(what, unwrap(e));
         } catch (InterruptedException e) {

@@ -40,14 +40,12 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdStore implements Store {
 
     private final EtcdMembers members;
-    private final EtcdTimings timings;
     private final EtcdHealth health;
     private final EtcdLeader leader;
     private final EtcdConditions conditions;
 
     private EtcdStore(EtcdMembers members, EtcdAccess access, EtcdTimings timings) {
         this.members = members;
-        this.timings = timings;
         this.health = new EtcdHealth(members, timings);
         this.leader = new EtcdLeader(members);
         this.conditions = new EtcdConditions(members, access.tls(), timings);
@@ -138,7 +136,7 @@ public final class EtcdStore implements Store {
 
     @Override
     public Lease lease(Duration ttl) {
-        return EtcdLease.grant(members, ttl, timings.budget());
+        return EtcdLease.grant(members, ttl, members.budget());
     }
 
     @Override
@@ -186,7 +184,7 @@ public final class EtcdStore implements Store {
             RangeResponse answer =
                     members.ask(
                             what,
-                            timings.budget(),
+                            members.budget(),
                             member -> member.call(KVGrpc.getRangeMethod(), request));
             health.answered();
             return answer;

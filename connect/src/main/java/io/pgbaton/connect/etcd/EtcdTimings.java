@@ -3,12 +3,15 @@ package io.pgbaton.connect.etcd;
 import java.time.Duration;
 
 /**
- * How long is waited for what. The way to a quorum comes on top, as {@link QuorumLatency} measures
- * it. The defaults suit members whose election timeout is 500-1000 ms.
+ * How long is waited for what. The measured latency ({@link QuorumLatency}) is added, so the limits
+ * grow with distance and on a slow machine. The defaults suit members whose election timeout is
+ * 500-1000 ms.
  *
- * @param attempt deadline of one call to one member, besides twice the way
- * @param hedge a read that is unanswered for so long, and the way, is sent to the next member too
- * @param budget after this a read, or a transaction that no member took, is given up
+ * @param attempt deadline of one call to one member, plus twice the latency
+ * @param hedge a read that is unanswered for so long, plus the latency, is sent to the next member
+ *     too
+ * @param budget after this, plus twice the latency, a read, or a transaction that no member took,
+ *     is given up
  * @param pause after a failure before the same member is asked again; up to ten times as long for
  *     one that has failed for seconds
  * @param connect of a TCP connection

@@ -4,39 +4,30 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * How far it is through a member to a quorum and back: the shortest of the newest probes, since a
- * busy machine makes some of them late, and none early. Members may be in one room or in three
- * countries, and no setting says which. Thread-safe.
+ * How long a quorum read through one member currently takes, because of distance or load. It is the
+ * second longest of the five newest probes, so a single late answer does not count. Thread-safe.
  */
 final class QuorumLatency {
 
-    private static final int PROBES = 10;
-    private static final long NONE = Long.MAX_VALUE;
-
-    private final long[] newest = new long[PROBES];
+    private final long[] newest = new long[5];
     private int next;
-
-    QuorumLatency() {
-        Arrays.fill(newest, NONE);
-    }
+    private int count;
 
     /** A probe was answered after so long. */
     synchronized void took(Duration time) {
         newest[next] = time.toNanos();
-        next = (next + 1) % PROBES;
+        next = (next + 1) % newest.length;
+        count = Math.min(count + 1, newest.length);
     }
 
     /** Whether a probe has been answered yet. */
     synchronized boolean known() {
-        return shortest() != NONE;
+        return count > 0;
     }
 
     /** Zero while it is not known. */
     synchronized Duration time() {
-        return known() ? Duration.ofNanos(shortest()) : Duration.ZERO;
-    }
-
-    private long shortest() {
-        return Arrays.stream(newest).min().orElse(NONE);
+        long[] sorted = Arrays.stream(newest, 0, count).sorted().toArray();
+        return known() ? Duration.ofNanos(sorted[Math.max(0, count - 2)]) : Duration.ZERO;
     }
 }
