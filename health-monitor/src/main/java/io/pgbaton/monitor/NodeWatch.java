@@ -2,6 +2,7 @@ package io.pgbaton.monitor;
 
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
+import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.monitor.adapter.postgres.NodeObserver;
 import io.pgbaton.monitor.domain.Cadence;
 import io.pgbaton.monitor.domain.HeartbeatRun;
@@ -9,6 +10,8 @@ import io.pgbaton.monitor.domain.Inflow;
 import io.pgbaton.monitor.domain.LoginRun;
 import io.pgbaton.monitor.domain.OutcomeRun;
 import io.pgbaton.monitor.domain.ProbeResult;
+import io.pgbaton.monitor.domain.ProbeTimes;
+import io.pgbaton.monitor.domain.SilenceDeadline;
 import io.pgbaton.monitor.domain.WatchPlan.NodeTarget;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Probes one node for as long as it is in the spec, in a virtual thread of its own: on the grid, at
- * once when the kept-open connection breaks, and {@code refusedGap} after a first refusal.
+ * once when the kept-open connection breaks, {@code refusedGap} after a first refusal, and {@code
+ * silence} after a first miss.
  */
 final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
 
@@ -28,9 +32,13 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private final WatchContext context;
     private final Neighbours neighbours;
     private final Cadence cadence;
+    private final SilenceDeadline deadline;
     private final NodeObserver observer;
     private final PeriodicTask task;
+    private final SilenceRepeater repeater;
+    private final PeriodicTask repeating;
     private @Nullable OutcomeRun run;
+    private @Nullable Duration answerLatency;
     private @Nullable Inflow inflow;
 
     /** What a watch knows of its cluster. */
@@ -54,17 +62,25 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         this.context = context;
         this.neighbours = neighbours;
         WatchSettings settings = context.settings();
-        this.cadence = Cadence.of(name(), settings.interval(), target.refusedGap());
+        Clock clock = context.clock();
+        this.cadence =
+                Cadence.inTurn(
+                        target,
+                        settings.vantage(),
+                        settings.interval(),
+                        clock.now().minusNanos(clock.nanos()));
+        this.deadline = new SilenceDeadline(target.silence(), settings.timeout());
         this.observer =
                 new NodeObserver(
                         context.dialer(),
                         target.address(),
                         settings.probeLogin(target.login()),
-                        settings.timeout(),
-                        context.clock()::now,
-                        context.clock()::nanos,
+                        clock::now,
+                        clock::nanos,
                         this::broken);
-        this.task = new PeriodicTask("probe " + cluster + "/" + name(), context.clock(), this);
+        this.task = new PeriodicTask("probe " + cluster + "/" + name(), clock, this);
+        this.repeater = new SilenceRepeater(clock);
+        this.repeating = new PeriodicTask("repeat " + cluster + "/" + name(), clock, repeater);
     }
 
     NodeTarget target() {
@@ -73,6 +89,9 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
 
     void start() {
         task.start();
+        if (SilenceRepeater.neededWith(context.settings())) {
+            repeating.start();
+        }
     }
 
     void wake() {
@@ -83,14 +102,21 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     public long run() {
         long started = context.clock().nanos();
         OutcomeRun before = run;
-        if (cadence.alarmsBefore(before)) {
+        if (cadence.alarmsBefore(before) || deadline.decides(before, started)) {
             alarm();
         }
-        ProbeResult result = observer.probe();
+        Duration timeout = deadline.timeoutAt(before, started, answerLatency);
+        ProbeResult result;
+        try {
+            result = observer.probe(timeout);
+        } finally {
+            repeater.stop();
+        }
         long ended = context.clock().nanos();
         return switch (result) {
             case ProbeResult.NotAsked(String trouble) -> notAsked(trouble, ended);
-            case ProbeResult.Evidence evidence -> seen(before, evidence, started, ended);
+            case ProbeResult.Evidence evidence ->
+                    seen(before, evidence, new ProbeTimes(started, ended, timeout));
         };
     }
 
@@ -107,18 +133,24 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         return cadence.nextTick(ended);
     }
 
-    private long seen(
-            @Nullable OutcomeRun before, ProbeResult.Evidence result, long started, long ended) {
-        OutcomeRun after = OutcomeRun.after(before, result.outcome(), context.clock().now(), ended);
+    private long seen(@Nullable OutcomeRun before, ProbeResult.Evidence result, ProbeTimes probe) {
+        OutcomeRun after = OutcomeRun.after(before, result.outcome(), context.clock().now(), probe);
         run = after;
+        if (result instanceof ProbeResult.Answered) {
+            answerLatency = probe.latency();
+        }
         if (!Thread.currentThread().isInterrupted()) {
-            context.tell(observed(result, after, (ended - started) / 1e6));
+            double latencyMillis = probe.latency().toNanos() / 1e6;
+            context.tell(observed(result, after, latencyMillis));
+            if (after.outcome() == ProbeOutcome.SILENT) {
+                repeater.repeat(() -> context.publish(observed(result, after, latencyMillis)));
+            }
             logChange(before, after, result);
         }
         if (cadence.alarmsAfter(before, after)) {
             alarm();
         }
-        return cadence.nextProbe(after);
+        return deadline.nextProbe(after, cadence.nextProbe(after));
     }
 
     /** The connection broke between two probes: see at once whether anybody listens. */
@@ -187,6 +219,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
 
     @Override
     public void end() {
+        repeater.stop();
         observer.close();
         context.observations().forgetNode(cluster, name());
     }
@@ -194,5 +227,6 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     @Override
     public void close() {
         task.close();
+        repeating.close();
     }
 }

@@ -29,7 +29,13 @@ record WatchContext(
                 measures);
     }
 
+    /** Publishes the result of a probe, and records it in the metrics. */
     void tell(NodeObserved seen) {
+        publish(seen);
+        measures.probed(seen);
+    }
+
+    void publish(NodeObserved seen) {
         NodeObserved before = observations.put(seen);
         if (News.in(before, seen)) {
             publisher.publish(seen);
@@ -37,7 +43,6 @@ record WatchContext(
         } else {
             publisher.publishAtLeisure(seen);
         }
-        measures.probed(seen);
     }
 
     void tell(PoolObserved seen) {

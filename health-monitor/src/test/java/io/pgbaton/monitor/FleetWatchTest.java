@@ -166,6 +166,24 @@ class FleetWatchTest {
         assertThat(nodes.dialled).containsOnlyOnce("pg1");
     }
 
+    @Test
+    void shouldKeepReportingASilentNodeWhileAProbeWithALongTimeoutIsUnanswered() {
+        // Given
+        nodes.behave("pg1", Behaviour.TIMES_OUT_THEN_HANGS);
+        // When
+        fleet.follow(plan(List.of("pg1")));
+        // Then
+        await().untilAsserted(() -> assertThat(seen("pg1")).hasSizeGreaterThan(2));
+        assertThat(seen("pg1"))
+                .allSatisfy(
+                        one -> {
+                            assertThat(one.outcome()).isEqualTo(ProbeOutcome.SILENT);
+                            assertThat(one.outcomeCount()).isOne();
+                            assertThat(one.missingMillis()).isZero();
+                        });
+        assertThat(seen("pg1").getLast().at()).isAfter(seen("pg1").getFirst().at());
+    }
+
     private FleetWatch fleet(Duration interval) {
         WatchSettings settings = new WatchSettings("a", "1", interval, Duration.ofSeconds(5));
         return new FleetWatch(
@@ -198,7 +216,9 @@ class FleetWatchTest {
                                         new NodeTarget(
                                                 new NodeAddress(name, "127.0.0.1", 5432),
                                                 MONITOR,
-                                                GAP))
+                                                GAP,
+                                                Duration.ofSeconds(3),
+                                                List.of("a")))
                         .toList(),
                 List.of(),
                 null);

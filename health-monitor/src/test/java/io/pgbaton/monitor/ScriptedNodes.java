@@ -27,6 +27,8 @@ final class ScriptedNodes implements NodeDialer {
         REFUSES,
         /** The monitor has no password for it. */
         NO_PASSWORD,
+        /** One connect times out at once, and the following ones hang. */
+        TIMES_OUT_THEN_HANGS,
         /** Connects hang until the test ends or the thread is interrupted. */
         HANGS
     }
@@ -66,6 +68,10 @@ final class ScriptedNodes implements NodeDialer {
             }
             case REFUSES -> throw new NodeException(Kind.REFUSED, null, node + " refused");
             case NO_PASSWORD -> throw new NodeException(Kind.NOT_DIALLED, null, "no password");
+            case TIMES_OUT_THEN_HANGS -> {
+                behave(node, Behaviour.HANGS);
+                throw new NodeException(Kind.SILENT, null, node + " did not answer");
+            }
             case HANGS -> {
                 try {
                     never.await();

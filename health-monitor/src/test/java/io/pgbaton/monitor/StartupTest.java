@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StartupTest {
 
@@ -25,6 +27,38 @@ class StartupTest {
         MonitorConfig config = config(Map.of("pgbaton.vantage", "a/b"));
         // When, Then
         assertThatThrownBy(() -> Startup.settings(config)).hasMessageContaining("'a/b'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"interval,1s", "interval,250", "interval,0", "timeout,400", "timeout,5ms"})
+    void shouldRefuseAProbeSettingThatCannotWork(String key, String value) {
+        // Given
+        MonitorConfig config =
+                config(Map.of("pgbaton.vantage", "a", "pgbaton.probe." + key, value));
+        // When, Then
+        assertThatThrownBy(() -> Startup.settings(config))
+                .hasMessageStartingWith("pgbaton.probe." + key + " is ")
+                .hasMessageContaining("Set it to between");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10ms,5s,10,5000", "400ms,200ms,400,200", "900ms,50ms,400,200"})
+    void shouldLimitProbeSettingsThatWouldMakeVerdictsFlap(
+            String interval, String timeout, long usedInterval, long usedTimeout) {
+        // When
+        WatchSettings settings =
+                Startup.settings(
+                        config(
+                                Map.of(
+                                        "pgbaton.vantage",
+                                        "a",
+                                        "pgbaton.probe.interval",
+                                        interval,
+                                        "pgbaton.probe.timeout",
+                                        timeout)));
+        // Then
+        assertThat(settings.interval()).hasMillis(usedInterval);
+        assertThat(settings.timeout()).hasMillis(usedTimeout);
     }
 
     @Test

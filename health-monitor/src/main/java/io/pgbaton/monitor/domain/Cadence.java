@@ -1,7 +1,10 @@
 package io.pgbaton.monitor.domain;
 
 import io.pgbaton.events.ProbeOutcome;
+import io.pgbaton.monitor.domain.WatchPlan.NodeTarget;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Probes stand on a grid, one each {@code interval}; a tick that passes while a probe runs is
  * left out, never queued. After a refusal the grid is left: the next probe starts {@code
  * refusedGap} after the first, so that two refusals at least that far apart are seen as early as
- * can be (docs/failover.md, "dead").
+ * can be (docs/failover.md, "dead"). The ticks within a gap that is longer than the interval are
+ * kept, or the evidence would expire.
  *
  * @param interval between two probes
  * @param refusedGap between two refusals that count
@@ -33,14 +37,34 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
     }
 
     /**
+     * Returns the cadence at which a vantage probes a node. The vantages take turns at even
+     * distances on the wall clock, so a majority has probed a node within two thirds of an interval
+     * after it failed. If their clocks differ, that takes up to a whole interval.
+     *
+     * @param origin the wall-clock time at which the monotonic clock was zero
+     */
+    public static Cadence inTurn(
+            NodeTarget node, String vantage, Duration interval, Instant origin) {
+        Cadence first = of(node.address().node(), interval, node.refusedGap());
+        long step = first.interval.toNanos();
+        long turn = step * Math.max(0, node.vantages().indexOf(vantage)) / node.vantages().size();
+        long phase = first.phase.toNanos() + turn - ChronoUnit.NANOS.between(Instant.EPOCH, origin);
+        return new Cadence(
+                interval, node.refusedGap(), Duration.ofNanos(Math.floorMod(phase, step)));
+    }
+
+    /**
      * When the next probe starts; on the monotonic clock, and later than the newest probe's end.
      *
      * @param run what the newest probe is part of
      */
     public long nextProbe(OutcomeRun run) {
-        return quick(run)
-                ? nextOn(run.sinceNanos(), refusedGap.toNanos(), run.lastNanos())
-                : nextTick(run.lastNanos());
+        long tick = nextTick(run.lastNanos());
+        if (!quick(run)) {
+            return tick;
+        }
+        long confirming = nextOn(run.sinceNanos(), refusedGap.toNanos(), run.lastNanos());
+        return refusedGap.compareTo(interval) > 0 ? Math.min(tick, confirming) : confirming;
     }
 
     /** The first tick of the grid after a time. */

@@ -6,16 +6,15 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An unbroken run of one outcome, and of misses, whichever they were. Its length is measured on the
- * monotonic clock only, from the end of its first probe to the end of its last.
+ * An unbroken run of one outcome. Its length is measured on the monotonic clock only, from the end
+ * of its first probe to the end of its last.
  *
  * @param since when it began, by the wall clock
  * @param sinceNanos the same by the monotonic clock
  * @param lastNanos when its newest probe ended, by the monotonic clock
  * @param count its probes, at least 1
- * @param missingNanos when the unbroken run of refused and silent probes began that this run is
- *     part of, by the monotonic clock; null when it is neither. A host that answers now with a
- *     refusal and now with silence is missed all the while
+ * @param misses the unbroken run of refused and silent probes that this run is part of; null if it
+ *     is neither
  */
 public record OutcomeRun(
         ProbeOutcome outcome,
@@ -23,25 +22,34 @@ public record OutcomeRun(
         long sinceNanos,
         long lastNanos,
         int count,
-        @Nullable Long missingNanos) {
+        @Nullable Misses misses) {
+
+    /** The run that a probe is part of, for callers that only know when it ended. */
+    public static OutcomeRun after(
+            @Nullable OutcomeRun before, ProbeOutcome outcome, Instant at, long nanos) {
+        return after(before, outcome, at, new ProbeTimes(nanos, nanos, Duration.ZERO));
+    }
 
     /** The run that a probe is part of: the one before, gone on, or a new one. */
     public static OutcomeRun after(
-            @Nullable OutcomeRun before, ProbeOutcome outcome, Instant at, long nanos) {
-        Long missing = missingSince(before, outcome, nanos);
+            @Nullable OutcomeRun before, ProbeOutcome outcome, Instant at, ProbeTimes probe) {
+        long nanos = probe.endedNanos();
+        Misses misses = misses(before == null ? null : before.misses, outcome, probe);
         if (before == null || before.outcome != outcome) {
-            return new OutcomeRun(outcome, at, nanos, nanos, 1, missing);
+            return new OutcomeRun(outcome, at, nanos, nanos, 1, misses);
         }
         int count = before.count == Integer.MAX_VALUE ? before.count : before.count + 1;
-        return new OutcomeRun(outcome, before.since, before.sinceNanos, nanos, count, missing);
+        return new OutcomeRun(outcome, before.since, before.sinceNanos, nanos, count, misses);
     }
 
-    private static @Nullable Long missingSince(
-            @Nullable OutcomeRun before, ProbeOutcome outcome, long nanos) {
+    private static @Nullable Misses misses(
+            @Nullable Misses before, ProbeOutcome outcome, ProbeTimes probe) {
         if (outcome != ProbeOutcome.REFUSED && outcome != ProbeOutcome.SILENT) {
             return null;
         }
-        return before == null || before.missingNanos == null ? nanos : before.missingNanos;
+        return before == null
+                ? new Misses(probe.missedSince(), probe.missedSince())
+                : new Misses(before.firstNanos(), probe.startedNanos());
     }
 
     /** How long it has lasted. */
@@ -51,6 +59,6 @@ public record OutcomeRun(
 
     /** How long each probe was refused or silent; null when the newest was neither. */
     public @Nullable Duration missing() {
-        return missingNanos == null ? null : Duration.ofNanos(lastNanos - missingNanos);
+        return misses == null ? null : misses.length();
     }
 }

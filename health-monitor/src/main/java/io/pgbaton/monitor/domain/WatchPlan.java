@@ -30,8 +30,15 @@ public record WatchPlan(
      *
      * @param login who probes
      * @param refusedGap how far apart two refusals must be
+     * @param silence how long a node must be missed before it counts as silent
+     * @param vantages all vantages of the cluster; at least one
      */
-    public record NodeTarget(NodeAddress address, Role login, Duration refusedGap) {}
+    public record NodeTarget(
+            NodeAddress address,
+            Role login,
+            Duration refusedGap,
+            Duration silence,
+            List<String> vantages) {}
 
     /**
      * A pool to look at.
@@ -65,11 +72,18 @@ public record WatchPlan(
             return none(view.name());
         }
         Role monitor = spec.credentials().monitor();
-        Duration gap = spec.failover().refusedGap();
+        ClusterSpec.Failover failover = spec.failover();
         return new WatchPlan(
                 view.name(),
                 spec.nodes().stream()
-                        .map(node -> new NodeTarget(node.address(), monitor, gap))
+                        .map(
+                                node ->
+                                        new NodeTarget(
+                                                node.address(),
+                                                monitor,
+                                                failover.refusedGap(),
+                                                failover.silence(),
+                                                failover.vantages()))
                         .toList(),
                 spec.pools().stream().map(pool -> target(pool, spec)).toList(),
                 isSwitchedOver(view) || view.follows() ? null : heartbeat(view, spec));

@@ -71,7 +71,7 @@ class CadenceTest {
             @ForAll ProbeOutcome outcome,
             @ForAll @LongRange(min = 0, max = 10_000_000_000L) long since,
             @ForAll @LongRange(min = 0, max = 5_000_000_000L) long lasted,
-            @ForAll @IntRange(min = 1, max = 500) int gapMillis) {
+            @ForAll @IntRange(min = 1, max = 10_000) int gapMillis) {
         // Given
         Cadence cadence = Cadence.of("pg1", INTERVAL, Duration.ofMillis(gapMillis));
         OutcomeRun run = new OutcomeRun(outcome, Instant.EPOCH, since, since + lasted, 2, null);
@@ -79,7 +79,7 @@ class CadenceTest {
         long wait = cadence.nextProbe(run) - run.lastNanos();
         // Then
         assertThat(wait).isPositive();
-        assertThat(wait).isLessThanOrEqualTo(millis(Math.max(250, gapMillis)));
+        assertThat(wait).isLessThanOrEqualTo(millis(250));
     }
 
     @Test

@@ -30,7 +30,6 @@ public final class NodeObserver implements AutoCloseable {
     private final NodeDialer dialer;
     private final NodeAddress address;
     private final Login login;
-    private final Duration timeout;
     private final Supplier<Instant> wall;
     private final LongSupplier nanos;
     private final Runnable onBreak;
@@ -44,7 +43,6 @@ public final class NodeObserver implements AutoCloseable {
     /**
      * Does not dial yet.
      *
-     * @param timeout for one connect or one query
      * @param onBreak called, from a thread that must not block, when the kept-open connection
      *     breaks between two probes
      */
@@ -52,14 +50,12 @@ public final class NodeObserver implements AutoCloseable {
             NodeDialer dialer,
             NodeAddress address,
             Login login,
-            Duration timeout,
             Supplier<Instant> wall,
             LongSupplier nanos,
             Runnable onBreak) {
         this.dialer = dialer;
         this.address = address;
         this.login = login;
-        this.timeout = timeout;
         this.wall = wall;
         this.nanos = nanos;
         this.onBreak = onBreak;
@@ -68,10 +64,10 @@ public final class NodeObserver implements AutoCloseable {
     /**
      * Probes once. Takes at most {@code timeout} for each of at most three connects and queries.
      */
-    public ProbeResult probe() {
+    public ProbeResult probe(Duration timeout) {
         probing = true;
         try {
-            return dialing();
+            return dialing(timeout);
         } finally {
             probing = false;
             Session now = session;
@@ -81,11 +77,11 @@ public final class NodeObserver implements AutoCloseable {
         }
     }
 
-    private ProbeResult dialing() {
+    private ProbeResult dialing(Duration timeout) {
         NodeException last = null;
         for (int dial = 0; dial < DIALS; dial++) {
             try {
-                return new ProbeResult.Answered(ask(open()));
+                return new ProbeResult.Answered(ask(open(timeout), timeout));
             } catch (NodeException e) {
                 last = e;
                 if (e.kind() != Kind.SQL) {
@@ -100,20 +96,20 @@ public final class NodeObserver implements AutoCloseable {
                 last == null ? new NodeException(Kind.BROKEN, null, address + " broke off") : last);
     }
 
-    private NodeState ask(Session to) throws NodeException {
+    private NodeState ask(Session to, Duration timeout) throws NodeException {
         try {
-            return askOnce(to);
+            return askOnce(to, timeout);
         } catch (NodeException e) {
             if (e.kind() != Kind.SQL) {
                 throw e;
             }
             // Promoted in the middle of the query, or what could be read is gone: ask for less.
             slow = new Slow(slow.systemIdentifier(), slow.pendingRestart(), null, Readable.LEAST);
-            return askOnce(to);
+            return askOnce(to, timeout);
         }
     }
 
-    private NodeState askOnce(Session to) throws NodeException {
+    private NodeState askOnce(Session to, Duration timeout) throws NodeException {
         boolean full = nanos.getAsLong() >= nextFull;
         Readable readable = slow.readable();
         Rows rows = prepared.execute(to, ProbeQuery.sql(readable, full), timeout);
@@ -125,7 +121,7 @@ public final class NodeObserver implements AutoCloseable {
         return NodeStateReader.state(rows, slow, wall.get());
     }
 
-    private Session open() throws NodeException {
+    private Session open(Duration timeout) throws NodeException {
         Session kept = session;
         if (kept != null && kept.isOpen()) {
             return kept;

@@ -37,13 +37,14 @@ class NodeObserverTest {
     private int preparations;
     private final Map<String, String> prepared = new HashMap<>();
     private final List<String> asked = new ArrayList<>();
+    private static final Duration TIMEOUT = Duration.ofMillis(400);
+
     private long nanos;
     private final NodeObserver observer =
             new NodeObserver(
                     (address, login, timeout) -> connect(),
                     new NodeAddress("pg1", "127.0.0.11", 5432),
                     new Login(new Role("m", Path.of("m")), "postgres", "test", false),
-                    Duration.ofMillis(400),
                     () -> NOW,
                     () -> nanos,
                     () -> {});
@@ -57,9 +58,9 @@ class NodeObserverTest {
         // Given
         connects.addAll(List.of("well", Kind.REFUSED));
         queries.addAll(List.of(primary(false), Kind.BROKEN));
-        observer.probe();
+        observer.probe(TIMEOUT);
         // When
-        ProbeResult second = observer.probe();
+        ProbeResult second = observer.probe(TIMEOUT);
         // Then
         assertThat(outcome(second)).isEqualTo(ProbeOutcome.REFUSED);
     }
@@ -70,7 +71,7 @@ class NodeObserverTest {
         connects.addAll(List.of("well", Kind.BROKEN, "well"));
         queries.addAll(List.of(Kind.BROKEN, Kind.BROKEN));
         // When
-        ProbeResult result = observer.probe();
+        ProbeResult result = observer.probe(TIMEOUT);
         // Then
         assertThat(outcome(result)).isEqualTo(ProbeOutcome.SILENT);
     }
@@ -81,7 +82,7 @@ class NodeObserverTest {
         connects.addAll(List.of("well"));
         queries.addAll(List.of(Kind.SILENT));
         // When
-        ProbeResult result = observer.probe();
+        ProbeResult result = observer.probe(TIMEOUT);
         // Then
         assertThat(outcome(result)).isEqualTo(ProbeOutcome.SILENT);
     }
@@ -92,10 +93,10 @@ class NodeObserverTest {
         connects.add("well");
         queries.addAll(List.of(primary(true), primary(true), primary(true)));
         // When
-        observer.probe();
-        observer.probe();
+        observer.probe(TIMEOUT);
+        observer.probe(TIMEOUT);
         nanos += Duration.ofMillis(250).toNanos();
-        observer.probe();
+        observer.probe(TIMEOUT);
         // Then
         assertThat(asked.get(0)).doesNotContain("pg_file_settings where", "from pgbaton.heartbeat");
         assertThat(asked.get(1)).contains("pg_file_settings where", "from pgbaton.heartbeat");
@@ -109,7 +110,7 @@ class NodeObserverTest {
         queries.addAll(List.of(primary(false), primary(false), Kind.BROKEN, primary(false)));
         // When
         for (int probe = 0; probe < 3; probe++) {
-            observer.probe();
+            observer.probe(TIMEOUT);
         }
         // Then
         assertThat(preparations).isEqualTo(3);
@@ -120,10 +121,10 @@ class NodeObserverTest {
         // Given
         connects.add("well");
         queries.addAll(List.of(primary(true), primary(true), Kind.SQL, primary(false)));
-        observer.probe();
-        observer.probe();
+        observer.probe(TIMEOUT);
+        observer.probe(TIMEOUT);
         // When
-        ProbeResult result = observer.probe();
+        ProbeResult result = observer.probe(TIMEOUT);
         // Then
         assertThat(outcome(result)).isEqualTo(ProbeOutcome.ANSWERED);
         assertThat(asked.getLast()).doesNotContain("pgbaton.heartbeat");
@@ -135,7 +136,7 @@ class NodeObserverTest {
         connects.add("well");
         queries.add(primary(false));
         // When
-        NodeState state = ((ProbeResult.Answered) observer.probe()).state();
+        NodeState state = ((ProbeResult.Answered) observer.probe(TIMEOUT)).state();
         // Then
         assertThat(state.timeline()).isEqualTo(26);
         assertThat(state.inRecovery()).isFalse();
@@ -150,7 +151,7 @@ class NodeObserverTest {
         connects.add("well");
         queries.add(standby());
         // When
-        NodeState state = ((ProbeResult.Answered) observer.probe()).state();
+        NodeState state = ((ProbeResult.Answered) observer.probe(TIMEOUT)).state();
         // Then
         assertThat(state.timeline()).isEqualTo(3);
         assertThat(state.receiver())

@@ -1,0 +1,50 @@
+package io.pgbaton.monitor;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats the report of a silent node while its next probe is still unanswered. Coordinators
+ * discard evidence after a second. With a long {@code pgbaton.probe.timeout} they would otherwise
+ * have no evidence between two probes, and might never have it from a majority at the same time.
+ * Thread-safe.
+ */
+final class SilenceRepeater implements PeriodicTask.Step {
+
+    private static final Duration EVERY = Duration.ofMillis(400);
+
+    /** Reports that are at most this far apart need no repetition. */
+    private static final Duration OFTEN_ENOUGH = Duration.ofMillis(800);
+
+    private final Clock clock;
+    private @Nullable Runnable report;
+
+    SilenceRepeater(Clock clock) {
+        this.clock = clock;
+    }
+
+    static boolean neededWith(WatchSettings settings) {
+        return settings.timeout().plus(settings.interval()).compareTo(OFTEN_ENOUGH) > 0;
+    }
+
+    /** Runs this action periodically from now on. */
+    synchronized void repeat(Runnable action) {
+        report = action;
+    }
+
+    /** Stops the repetition. No repeated report is published after this method returns. */
+    synchronized void stop() {
+        report = null;
+    }
+
+    @Override
+    public synchronized long run() {
+        if (report != null) {
+            report.run();
+        }
+        return clock.nanos() + EVERY.toNanos();
+    }
+
+    @Override
+    public void end() {}
+}

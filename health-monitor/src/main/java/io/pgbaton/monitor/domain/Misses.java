@@ -1,0 +1,15 @@
+package io.pgbaton.monitor.domain;
+
+import java.time.Duration;
+
+/**
+ * An unbroken run of refused or silent probes, in any mix. Times are when the probes were sent, on
+ * the monotonic clock, so the node was unavailable for at least {@link #length}.
+ */
+public record Misses(long firstNanos, long lastNanos) {
+
+    /** Returns the time between the first and the latest missed probe. */
+    public Duration length() {
+        return Duration.ofNanos(lastNanos - firstNanos);
+    }
+}
