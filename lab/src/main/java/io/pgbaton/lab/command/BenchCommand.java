@@ -2,18 +2,18 @@ package io.pgbaton.lab.command;
 
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.Labs;
-import io.pgbaton.lab.cluster.SwitchoverOrder;
 import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.FailoverDrill;
+import io.pgbaton.lab.drill.FullLoad;
 import io.pgbaton.lab.drill.Health;
-import io.pgbaton.lab.drill.LostRegion;
 import io.pgbaton.lab.host.RunFolder;
+import io.pgbaton.lab.load.Pgbench;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code bench}: measures, again and again, what the demo shows once. */
 @Command(
@@ -23,51 +23,86 @@ import picocli.CommandLine.Mixin;
                 "Measures what clients notice when the write role moves, and what pgbaton costs.",
         subcommands = RestCommand.class)
 public final class BenchCommand {
+    static final int CONNECTIONS = 4;
+    static final int PER_SECOND = 200;
+
     private static final Duration CALM = Duration.ofSeconds(15);
-    private static final int CONNECTIONS = 4;
-    private static final int PER_SECOND = 200;
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "Kills the primary's host under load, N times, each time from health.")
+            description = "Kill the primary's processes while clients write.")
     int failover(@Mixin LabOptions options, @Mixin BenchOptions bench) {
-        return measure(options, bench, BenchCommand::failOver);
+        return measure(options, bench, BenchFailure.KILLED);
     }
 
     @Command(
             mixinStandardHelpOptions = true,
-            description = "Switches over under load, N times, each time from health.")
+            description = "Drop all packets from and to the primary's host while clients write.")
+    int silent(
+            @Mixin LabOptions options,
+            @Mixin BenchOptions bench,
+            @Option(names = "--kill", description = "Also kill the host, as a power loss does.")
+                    boolean kill) {
+        return measure(options, bench, kill ? BenchFailure.POWER_LOSS : BenchFailure.SILENT);
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "Suspend the primary's processes while clients write.")
+    int frozen(@Mixin LabOptions options, @Mixin BenchOptions bench) {
+        return measure(options, bench, BenchFailure.FROZEN);
+    }
+
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "Request a planned switchover while clients write.")
     int switchover(@Mixin LabOptions options, @Mixin BenchOptions bench) {
-        return measure(options, bench, BenchCommand::switchOver);
+        return measure(options, bench, BenchFailure.SWITCHOVER);
     }
 
     @Command(
             mixinStandardHelpOptions = true,
-            description =
-                    "Cuts the primary's whole region off under load, N times (needs --regions).")
+            description = "Cut off the primary's region while clients write (needs --regions).")
     int region(@Mixin LabOptions options, @Mixin BenchOptions bench) {
         options.requireRegions();
-        return measure(options, bench, BenchCommand::loseRegion);
+        return measure(options, bench, BenchFailure.REGION_LOST);
     }
 
-    private static int measure(
-            LabOptions options, BenchOptions bench, Function<Lab, DrillOutcome> once) {
-        int runs = bench.runs();
+    private static int measure(LabOptions options, BenchOptions bench, BenchFailure failure) {
+        bench.check();
         options.requireServices();
-        bench.json().check();
         Labs.requireNone();
         try (Lab lab = options.startTrained(0)) {
             lab.publish();
+            if (bench.pgbench()) {
+                Screen.say("changing to PostgreSQL's default WAL settings, loading pgbench's data");
+                FullLoad.prepare(lab);
+            }
             options.adopt(lab, "0s");
-            List<DrillOutcome> outcomes = new ArrayList<>();
+            bench.applySettings(lab);
+            BenchSetup setup = bench.setup(lab, failure);
+            setup.lines().forEach(Screen::show);
             Screen.show(BenchTable.header());
-            for (int i = 1; i <= runs; i++) {
-                DrillOutcome outcome = fromHealth(lab, once);
+            List<DrillOutcome> outcomes = new ArrayList<>();
+            List<Pgbench.Result> loads = new ArrayList<>();
+            for (int i = 1; i <= bench.runs(); i++) {
+                awaitCalm(lab);
+                DrillOutcome outcome;
+                if (bench.pgbench()) {
+                    try (Pgbench pgbench = FullLoad.start(lab)) {
+                        outcome = drill(lab, failure);
+                        loads.add(pgbench.result());
+                    }
+                } else {
+                    outcome = drill(lab, failure);
+                }
                 outcomes.add(outcome);
                 Screen.show(BenchTable.line(i, outcome));
+                failure.repair(lab, outcome);
             }
             BenchTable.summary(outcomes).forEach(Screen::show);
-            bench.json().write(() -> BenchJson.write(lab.plan(), outcomes));
+            BenchTable.pgbench(loads).forEach(Screen::show);
+            bench.json().write(() -> BenchJson.write(lab.plan(), setup, outcomes, loads));
             boolean good = outcomes.stream().allMatch(o -> o.good() && o.moved());
             if (!good) {
                 Screen.say(
@@ -78,47 +113,22 @@ public final class BenchCommand {
         }
     }
 
-    private static DrillOutcome fromHealth(Lab lab, Function<Lab, DrillOutcome> once) {
-        Health.await(lab);
-        lab.settle(CALM);
-        return once.apply(lab);
-    }
-
     /** One failover, as {@code bench failover} measures it. */
     static DrillOutcome failOverFromHealth(Lab lab) {
-        return fromHealth(lab, BenchCommand::failOver);
-    }
-
-    /** One failover; afterwards the dead node is made a standby again. */
-    private static DrillOutcome failOver(Lab lab) {
-        return mended(lab, failOver(lab, Lab::kill));
-    }
-
-    /** The region comes back as it was, but for the old primary, which dies in it. */
-    private static DrillOutcome loseRegion(Lab lab) {
-        DrillOutcome outcome = failOver(lab, LostRegion::cut);
-        lab.kill(outcome.oldPrimary());
-        LostRegion.heal(lab, outcome.oldPrimary());
-        return mended(lab, outcome);
-    }
-
-    private static DrillOutcome failOver(Lab lab, FailoverDrill.Blow blow) {
-        try (FailoverDrill drill = FailoverDrill.measuring(lab, CONNECTIONS, PER_SECOND, blow)) {
-            return drill.run(FailoverDrill.Listener.NOBODY);
-        }
-    }
-
-    private static DrillOutcome mended(Lab lab, DrillOutcome outcome) {
-        if (outcome.writable().size() == 1) {
-            lab.reclone(outcome.oldPrimary(), outcome.writable().getFirst());
-        }
+        awaitCalm(lab);
+        DrillOutcome outcome = drill(lab, BenchFailure.KILLED);
+        BenchFailure.KILLED.repair(lab, outcome);
         return outcome;
     }
 
-    /** One switchover; pgbaton itself makes the old primary a standby again. */
-    private static DrillOutcome switchOver(Lab lab) {
+    private static void awaitCalm(Lab lab) {
+        Health.await(lab);
+        lab.settle(CALM);
+    }
+
+    private static DrillOutcome drill(Lab lab, BenchFailure failure) {
         try (FailoverDrill drill =
-                FailoverDrill.measuring(lab, CONNECTIONS, PER_SECOND, SwitchoverOrder::give)) {
+                FailoverDrill.measuring(lab, CONNECTIONS, PER_SECOND, failure::inject)) {
             return drill.run(FailoverDrill.Listener.NOBODY);
         }
     }

@@ -7,6 +7,7 @@ import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.host.ProcFile;
 import io.pgbaton.lab.host.RunFolder;
+import io.pgbaton.lab.load.Pgbench;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -17,10 +18,32 @@ final class BenchJson {
 
     private BenchJson() {}
 
-    static String write(LabPlan plan, List<DrillOutcome> outcomes) {
-        ObjectNode root = root(plan);
+    /**
+     * Returns the file's text.
+     *
+     * @param loads pgbench's result for each run; empty if pgbench did not run
+     */
+    static String write(
+            LabPlan plan,
+            BenchSetup setup,
+            List<DrillOutcome> outcomes,
+            List<Pgbench.Result> loads) {
+        ObjectNode root = root(plan, setup.failure(), setup.services());
+        root.putObject("settings")
+                .put("pgbench", setup.pgbench())
+                .put("wal", setup.pgbench() ? "default" : "lab")
+                .put("silenceMs", setup.silenceMillis())
+                .put("walReceiverTimeoutMs", setup.walReceiverTimeoutMillis());
         var runs = root.putArray("runs");
-        outcomes.forEach(outcome -> run(runs.addObject(), outcome));
+        for (int i = 0; i < outcomes.size(); i++) {
+            ObjectNode run = runs.addObject();
+            run(run, outcomes.get(i));
+            if (!loads.isEmpty()) {
+                run.putObject("pgbench")
+                        .put("tps", loads.get(i).tps())
+                        .put("abortedClients", loads.get(i).abortedClients());
+            }
+        }
         ObjectNode summary = root.putObject("summary");
         for (BenchFigures figure : BenchFigures.values()) {
             figure.over(outcomes)
@@ -34,9 +57,10 @@ final class BenchJson {
         return text(root);
     }
 
-    /** What every benchmark's file begins with: the machine. */
-    static ObjectNode root(LabPlan plan) {
-        ObjectNode root = JSON.createObjectNode();
+    /** What every benchmark's file begins with: the failure, the services and the machine. */
+    static ObjectNode root(LabPlan plan, BenchFailure failure, String services) {
+        ObjectNode root =
+                JSON.createObjectNode().put("failure", failure.key()).put("services", services);
         root.putObject("machine")
                 .put("cores", Runtime.getRuntime().availableProcessors())
                 .put("memoryMiB", memory())

@@ -1,31 +1,96 @@
 package io.pgbaton.lab.command;
 
+import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.host.LabFailure;
+import io.pgbaton.lab.server.PostgresServer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** How often a benchmark measures, and where its figures go; a mixin of all benchmarks. */
+/** The options that all failover and switchover benchmarks have. */
 final class BenchOptions {
+    /** The default of {@code failover.silence}, and the lab's {@code wal_receiver_timeout}. */
+    private static final int DEFAULT_MILLIS = 3000;
+
+    private static final int LEAST_MILLIS = 1000;
 
     @Option(
             names = "--runs",
             paramLabel = "N",
             defaultValue = "10",
-            description = "How often (default: ${DEFAULT-VALUE}).")
+            description = "Number of measurements (default: ${DEFAULT-VALUE}).")
     private int runs;
+
+    @Option(
+            names = "--pgbench",
+            description = "Also run pgbench at full speed, with PostgreSQL's default WAL settings.")
+    private boolean pgbench;
+
+    @Option(
+            names = "--silence",
+            paramLabel = "3000ms",
+            converter = Milliseconds.class,
+            description = "Set failover.silence.")
+    private int silence = DEFAULT_MILLIS;
+
+    @Option(
+            names = "--wal-receiver-timeout",
+            paramLabel = "3000ms",
+            converter = Milliseconds.class,
+            description = "Set wal_receiver_timeout on all nodes.")
+    private int walReceiverTimeout = DEFAULT_MILLIS;
 
     @Mixin private final JsonFile json = new JsonFile();
 
     /**
-     * At least 1.
+     * Checks the options before a lab is started.
      *
-     * @throws LabFailure if less was asked for
+     * @throws LabFailure if one of them is invalid
      */
-    int runs() {
+    void check() {
         if (runs < 1) {
             throw new LabFailure("--runs " + runs + " measures nothing", "Give 1 or more.");
         }
+        requireLongEnough("--silence", silence);
+        requireLongEnough("--wal-receiver-timeout", walReceiverTimeout);
+        json.check();
+    }
+
+    private static void requireLongEnough(String option, int millis) {
+        if (millis < LEAST_MILLIS) {
+            throw new LabFailure(
+                    "%s %dms is too short".formatted(option, millis),
+                    "Give " + LEAST_MILLIS + "ms or more.");
+        }
+    }
+
+    int runs() {
         return runs;
+    }
+
+    boolean pgbench() {
+        return pgbench;
+    }
+
+    /** Applies the detection settings to an adopted cluster. */
+    void applySettings(Lab lab) {
+        if (silence != DEFAULT_MILLIS) {
+            LabAdoption.reapply(
+                    lab,
+                    file -> file.replace("failover: {", "failover: { silence: " + silence + "ms,"));
+        }
+        if (walReceiverTimeout != DEFAULT_MILLIS) {
+            for (PostgresServer node : lab.nodes()) {
+                node.asSuperuser(
+                        "ALTER SYSTEM SET wal_receiver_timeout = %d; SELECT pg_reload_conf();"
+                                .formatted(walReceiverTimeout));
+            }
+        }
+    }
+
+    BenchSetup setup(Lab lab, BenchFailure failure) {
+        return new BenchSetup(
+                failure, BenchSetup.services(lab), pgbench, silence, walReceiverTimeout);
     }
 
     /** Where the figures go. */

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.command;
 
 import io.pgbaton.lab.drill.DrillOutcome;
+import io.pgbaton.lab.load.Pgbench;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,21 @@ final class BenchTable {
         lines.add(row("min", f -> f.over(outcomes).map(BenchFigures.Spread::min)));
         lines.add(row("median", f -> f.over(outcomes).map(BenchFigures.Spread::median)));
         lines.add(row("max", f -> f.over(outcomes).map(BenchFigures.Spread::max)));
+        return lines;
+    }
+
+    /** Returns one line for each run of pgbench. */
+    static List<String> pgbench(List<Pgbench.Result> loads) {
+        List<String> lines = new ArrayList<>();
+        for (Pgbench.Result load : loads) {
+            lines.add(
+                    "pgbench in run %d: %d transactions per second, %d of %d clients aborted"
+                            .formatted(
+                                    lines.size() + 1,
+                                    load.tps(),
+                                    load.abortedClients(),
+                                    Pgbench.CLIENTS));
+        }
         return lines;
     }
 

@@ -45,6 +45,8 @@ final class RestCommand implements Callable<Integer> {
         try (Lab lab = options.startTrained(1)) {
             lab.publish();
             options.adopt(lab, "0s");
+            String services = BenchSetup.services(lab);
+            Screen.show("services: " + services);
             List<RestResult> results = new ArrayList<>();
             results.add(measure(lab, List.of()));
             if (wanted > 1) {
@@ -52,7 +54,7 @@ final class RestCommand implements Callable<Integer> {
                 Screen.say("each further cluster costs");
                 RestTable.of(RestResult.eachFurther(results)).forEach(Screen::show);
             }
-            json.write(() -> RestJson.write(lab.plan(), results));
+            json.write(() -> RestJson.write(lab.plan(), services, results));
             boolean good = results.stream().allMatch(RestResult::good);
             if (!good) {
                 Screen.say(

@@ -11,8 +11,8 @@ final class RestJson {
 
     private RestJson() {}
 
-    static String write(LabPlan plan, List<RestResult> results) {
-        ObjectNode root = BenchJson.root(plan);
+    static String write(LabPlan plan, String services, List<RestResult> results) {
+        ObjectNode root = BenchJson.root(plan, BenchFailure.KILLED, services);
         ArrayNode runs = root.putArray("runs");
         for (RestResult result : results) {
             ObjectNode run = runs.addObject().put("clusters", result.rest().clusters());

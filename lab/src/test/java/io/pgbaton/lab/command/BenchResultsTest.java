@@ -8,6 +8,7 @@ import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.Figures;
 import io.pgbaton.lab.load.LoadReport;
+import io.pgbaton.lab.load.Pgbench;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.Test;
 class BenchResultsTest {
     private static final LabPlan PLAN =
             new LabPlan(3, 3, false, true, true, Set.of(), List.of(), 0, false, Map.of());
+    private static final BenchSetup SETUP =
+            new BenchSetup(BenchFailure.POWER_LOSS, "native", true, 1000, 3000);
     private static final DrillOutcome WELL = outcome(Optional.of(0L), "pg2");
     private static final DrillOutcome SPLIT = outcome(Optional.empty(), "pg1", "pg2");
     private static final DrillOutcome NOBODY = outcome(Optional.empty());
@@ -28,7 +31,10 @@ class BenchResultsTest {
     void shouldTellAProgramNoLossesWhereNoneWereCounted() throws IOException {
         // When
         JsonNode json =
-                new ObjectMapper().readTree(BenchJson.write(PLAN, List.of(WELL, SPLIT, NOBODY)));
+                new ObjectMapper()
+                        .readTree(
+                                BenchJson.write(
+                                        PLAN, SETUP, List.of(WELL, SPLIT, NOBODY), List.of()));
 
         // Then
         JsonNode runs = json.path("runs");
@@ -39,6 +45,23 @@ class BenchResultsTest {
                 .extracting(run -> run.path("sealedPrimaries").asInt(-1))
                 .containsExactly(1, 1, 0);
         assertThat(runs.get(0).path("writeGapMs").asDouble()).isEqualTo(400);
+    }
+
+    @Test
+    void shouldReportTheFailureTheServicesAndTheLoad() throws IOException {
+        // When
+        String text =
+                BenchJson.write(PLAN, SETUP, List.of(WELL), List.of(new Pgbench.Result(900, 8)));
+        JsonNode json = new ObjectMapper().readTree(text);
+
+        // Then
+        assertThat(json.path("failure").asText()).isEqualTo("power-loss");
+        assertThat(json.path("services").asText()).isEqualTo("native");
+        assertThat(json.at("/settings/wal").asText()).isEqualTo("default");
+        assertThat(json.at("/settings/silenceMs").asInt()).isEqualTo(1000);
+        assertThat(json.at("/runs/0/pgbench/abortedClients").asInt()).isEqualTo(8);
+        assertThat(String.join("\n", SETUP.lines()))
+                .contains("power-loss", "services: native", "pgbench at full speed");
     }
 
     @Test

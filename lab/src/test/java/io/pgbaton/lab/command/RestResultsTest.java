@@ -39,7 +39,8 @@ class RestResultsTest {
     @Test
     void shouldTellAProgramOfEachRunAndOfEachFurtherCluster() throws IOException {
         // When
-        JsonNode json = new ObjectMapper().readTree(RestJson.write(PLAN, List.of(ONE, ELEVEN)));
+        JsonNode json =
+                new ObjectMapper().readTree(RestJson.write(PLAN, "jvm", List.of(ONE, ELEVEN)));
 
         // Then
         assertThat(json.path("machine").path("nodes").asInt()).isEqualTo(3);
@@ -55,7 +56,7 @@ class RestResultsTest {
     @Test
     void shouldTellOfNoFurtherClusterWhereThereIsNone() throws IOException {
         // When
-        JsonNode json = new ObjectMapper().readTree(RestJson.write(PLAN, List.of(ONE)));
+        JsonNode json = new ObjectMapper().readTree(RestJson.write(PLAN, "jvm", List.of(ONE)));
 
         // Then
         assertThat(json.has("eachFurtherCluster")).isFalse();

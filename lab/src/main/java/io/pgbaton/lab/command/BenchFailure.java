@@ -1,0 +1,64 @@
+package io.pgbaton.lab.command;
+
+import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.cluster.SwitchoverOrder;
+import io.pgbaton.lab.drill.DrillOutcome;
+import io.pgbaton.lab.drill.LostRegion;
+import java.util.Locale;
+
+/** The failures that a benchmark can inject, and how the lab is repaired after each. */
+enum BenchFailure {
+    KILLED("the primary's processes are killed, so its port refuses connections"),
+    SILENT("all packets from and to the primary's host are dropped"),
+    POWER_LOSS("all packets from and to the primary's host are dropped, then it is killed"),
+    FROZEN("the primary's processes are suspended, while its kernel still accepts packets"),
+    REGION_LOST("all packets from and to the primary's region are dropped"),
+    SWITCHOVER("none, a planned switchover is requested");
+
+    private final String description;
+
+    BenchFailure(String description) {
+        this.description = description;
+    }
+
+    /** Returns the name used in the JSON file, such as {@code power-loss}. */
+    String key() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    String description() {
+        return description;
+    }
+
+    void inject(Lab lab, String primary) {
+        switch (this) {
+            case KILLED -> lab.kill(primary);
+            case SILENT -> lab.cut(primary);
+            case POWER_LOSS -> {
+                lab.cut(primary);
+                lab.kill(primary);
+            }
+            case FROZEN -> lab.freeze(primary);
+            case REGION_LOST -> LostRegion.cut(lab, primary);
+            case SWITCHOVER -> SwitchoverOrder.give(lab, primary);
+        }
+    }
+
+    /** Makes the old primary a standby again. After a switchover, pgbaton does that itself. */
+    void repair(Lab lab, DrillOutcome outcome) {
+        if (this == SWITCHOVER) {
+            return;
+        }
+        String old = outcome.oldPrimary();
+        lab.kill(old);
+        lab.thaw(old);
+        if (this == REGION_LOST) {
+            LostRegion.heal(lab, old);
+        } else {
+            lab.heal(old);
+        }
+        if (outcome.writable().size() == 1) {
+            lab.reclone(old, outcome.writable().getFirst());
+        }
+    }
+}

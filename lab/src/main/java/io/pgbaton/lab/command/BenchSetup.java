@@ -1,0 +1,54 @@
+package io.pgbaton.lab.command;
+
+import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.LabPlan;
+import io.pgbaton.lab.load.Pgbench;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The conditions under which a benchmark's figures were measured.
+ *
+ * @param services {@code jvm}, {@code native}, or {@code mixed}
+ * @param pgbench whether pgbench ran, on nodes with PostgreSQL's default WAL settings
+ * @param silenceMillis the cluster's {@code failover.silence}
+ * @param walReceiverTimeoutMillis the nodes' {@code wal_receiver_timeout}
+ */
+record BenchSetup(
+        BenchFailure failure,
+        String services,
+        boolean pgbench,
+        long silenceMillis,
+        long walReceiverTimeoutMillis) {
+
+    /** Returns how a lab's services run: {@code jvm}, {@code native}, or {@code mixed}. */
+    static String services(Lab lab) {
+        Set<String> forms =
+                lab.plan().services().stream()
+                        .map(LabPlan.Service::kind)
+                        .map(kind -> lab.runsNative(kind) ? "native" : "jvm")
+                        .collect(Collectors.toSet());
+        return forms.size() == 1 ? forms.iterator().next() : "mixed";
+    }
+
+    /** Returns the lines that are printed above the figures. */
+    List<String> lines() {
+        String inserts =
+                "%d inserts per second on %d connections"
+                        .formatted(BenchCommand.PER_SECOND, BenchCommand.CONNECTIONS);
+        return List.of(
+                "failure:  %s (%s)".formatted(failure.key(), failure.description()),
+                "services: " + services,
+                "load:     "
+                        + (pgbench
+                                ? "%s, and pgbench at full speed (%d clients, scale %d)"
+                                        .formatted(inserts, Pgbench.CLIENTS, Pgbench.SCALE)
+                                : inserts),
+                "settings: failover.silence %d ms, wal_receiver_timeout %d ms, %s"
+                        .formatted(
+                                silenceMillis,
+                                walReceiverTimeoutMillis,
+                                pgbench ? "default WAL settings" : "1 MB WAL segments"));
+    }
+}
