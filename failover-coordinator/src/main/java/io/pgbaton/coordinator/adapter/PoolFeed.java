@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +19,24 @@ public final class PoolFeed {
 
     private final Map<String, Map<String, Arrival>> byPool = new HashMap<>();
 
+    private Set<String> outOfService = Set.of();
+
     private record Arrival(PoolObserved seen, long nanos) {}
 
     /** Takes an observation that arrived now. */
     public synchronized void add(PoolObserved seen) {
         byPool.computeIfAbsent(seen.pool(), pool -> new HashMap<>())
                 .put(seen.vantage(), new Arrival(seen, System.nanoTime()));
+    }
+
+    /** Records the pools that Kubernetes sends no clients to. */
+    public synchronized void setOutOfService(Set<String> pools) {
+        outOfService = Set.copyOf(pools);
+    }
+
+    /** The pools that Kubernetes sends no clients to. A switchover does not wait for them. */
+    public synchronized Set<String> outOfService() {
+        return outOfService;
     }
 
     /** The recent observations of all vantages. */
@@ -49,6 +62,8 @@ public final class PoolFeed {
                                         reachability ->
                                                 sights.merge(
                                                         pool, reachability, PoolFeed::better)));
+        outOfService.forEach(
+                pool -> sights.computeIfPresent(pool, (name, sight) -> sight.asOutOfService()));
         return sights;
     }
 
@@ -63,7 +78,8 @@ public final class PoolFeed {
                 seen.remarks() == null ? List.of() : seen.remarks(),
                 seen.paused(),
                 shut(seen),
-                queryWait == null ? null : Duration.ofMillis(queryWait));
+                queryWait == null ? null : Duration.ofMillis(queryWait),
+                false);
     }
 
     private static PoolObserved.@Nullable Logins shut(PoolObserved seen) {

@@ -21,4 +21,10 @@ public interface NodePods extends NodeRestart {
 
     /** Gives that pod others. */
     void label(String node, Labels labels) throws IOException;
+
+    /** Returns the Kubernetes node that a node's pod runs on, or empty if there is none. */
+    Optional<String> host(String node) throws IOException;
+
+    /** Returns the pods of the pools, in the same namespace. */
+    PoolPods pools();
 }

@@ -74,7 +74,8 @@ final class StreamingEngine implements HomeEngine {
         this.decider = decider;
         this.context = context;
         this.book = book;
-        this.pauses = new PoolPauses(decider.store(), decider.cluster());
+        this.pauses =
+                new PoolPauses(decider.store(), decider.cluster(), decider.pools()::outOfService);
         this.news = new VerdictNews(decider, context, book, lease, nanos);
         this.restorations = new Restorations(context, book, nanos);
         this.upgrades = new MajorUpgrades(decider, context, book, pauses, nanos);

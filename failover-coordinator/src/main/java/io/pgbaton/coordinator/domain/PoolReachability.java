@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param paused databases whose clients wait
  * @param shut how those fare who want a new connection through it, if not well
  * @param queryWait how long it lets a client queue; zero: no limit; null: unknown
+ * @param outOfService whether Kubernetes sends no clients to it, as while its pod shuts down
  */
 public record PoolReachability(
         boolean reachable,
@@ -24,7 +25,8 @@ public record PoolReachability(
         List<String> remarks,
         List<String> paused,
         PoolObserved.@Nullable Logins shut,
-        @Nullable Duration queryWait) {
+        @Nullable Duration queryWait,
+        boolean outOfService) {
 
     public PoolReachability {
         remarks = List.copyOf(remarks);
@@ -34,12 +36,17 @@ public record PoolReachability(
     /** One that lets clients in, as far as is known. */
     public PoolReachability(
             boolean reachable, String detail, List<String> remarks, List<String> paused) {
-        this(reachable, detail, remarks, paused, null, null);
+        this(reachable, detail, remarks, paused, null, null, false);
     }
 
     /** One that is set as it should be. */
     public PoolReachability(boolean reachable, String detail) {
         this(reachable, detail, List.of(), List.of());
+    }
+
+    /** Returns these observations for a pool that receives no clients. */
+    public PoolReachability asOutOfService() {
+        return new PoolReachability(reachable, detail, remarks, paused, shut, queryWait, true);
     }
 
     /**
@@ -52,6 +59,10 @@ public record PoolReachability(
             ClusterSpec.Pool pool, Map<String, PoolReachability> pools) {
         String name = "pool " + pool.name();
         PoolReachability sight = pools.get(pool.name());
+        if (sight != null && sight.outOfService()) {
+            return new SwitchoverReport.Check(
+                    name, true, "receives no new clients, so the switchover does not wait for it");
+        }
         if (!pool.queues() && (sight == null || sight.reachable())) {
             String detail = "cannot hold its clients back: they are disconnected";
             return new SwitchoverReport.Check(

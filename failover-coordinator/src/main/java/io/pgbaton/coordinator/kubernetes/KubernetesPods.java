@@ -10,8 +10,10 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.coordinator.context.NodePods;
+import io.pgbaton.coordinator.context.PoolPods;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -56,7 +58,25 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
 
     @Override
     public void label(String node, Labels labels) throws IOException {
-        Optional<Pod> pod = pod(node);
+        Map<String, @Nullable String> changes = new HashMap<>();
+        changes.put(ROLE, labels.role());
+        changes.put(READS, labels.reads() ? "yes" : null);
+        patchLabels(node, changes);
+    }
+
+    @Override
+    public Optional<String> host(String node) throws IOException {
+        return pod(node).map(pod -> pod.getSpec().getNodeName());
+    }
+
+    @Override
+    public PoolPods pools() {
+        return new KubernetesPoolPods(client, this);
+    }
+
+    /** Sets labels of a pod, if it exists. A null value removes the label. */
+    void patchLabels(String name, Map<String, @Nullable String> changes) throws IOException {
+        Optional<Pod> pod = pod(name);
         if (pod.isEmpty()) {
             return;
         }
@@ -64,16 +84,15 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
         ObjectNode metadata = patch.putObject("metadata");
         // Refused where another pod has taken its place meanwhile.
         metadata.put("uid", pod.get().getMetadata().getUid());
-        metadata.putObject("labels")
-                .put(ROLE, labels.role())
-                .put(READS, labels.reads() ? "yes" : null);
+        ObjectNode labels = metadata.putObject("labels");
+        changes.forEach((key, value) -> labels.put(key, value));
         try {
             client.pods()
                     .inNamespace(client.getNamespace())
-                    .withName(node)
+                    .withName(name)
                     .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
         } catch (KubernetesClientException e) {
-            throw new IOException(told(e), e);
+            throw new IOException(message(e), e);
         }
     }
 
@@ -106,13 +125,13 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
             }
             return Optional.of("no new pod has taken its place");
         } catch (KubernetesClientException e) {
-            return Optional.of("its pod was not deleted: " + told(e));
+            return Optional.of("its pod was not deleted: " + message(e));
         } catch (IOException e) {
             return Optional.ofNullable(e.getMessage());
         }
     }
 
-    private Optional<Pod> pod(String name) throws IOException {
+    Optional<Pod> pod(String name) throws IOException {
         if (!pods.hasSynced()) {
             throw new IOException(
                     "Kubernetes does not tell which pods there are in "
@@ -127,7 +146,7 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
         return pod.getMetadata().getUid();
     }
 
-    private static @Nullable String told(KubernetesClientException e) {
+    static @Nullable String message(KubernetesClientException e) {
         return e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage();
     }
 

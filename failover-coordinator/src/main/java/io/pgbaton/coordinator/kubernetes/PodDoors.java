@@ -19,8 +19,11 @@ import io.pgbaton.operations.status.NodeLines;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,8 @@ public final class PodDoors implements AutoCloseable {
     private final AlertBoard alerts;
     private final PodLabels labels = new PodLabels(System::nanoTime);
     private final Since since = new Since(System::nanoTime);
+    private final PoolEndpoints pools;
+    private final SharedHosts sharedHosts = new SharedHosts();
     private final Thread thread;
     private volatile boolean closed;
 
@@ -49,6 +54,8 @@ public final class PodDoors implements AutoCloseable {
         this.decider = decider;
         this.pods = pods;
         this.alerts = alerts;
+        this.pools =
+                new PoolEndpoints(decider.store(), decider.pools(), pods.pools(), System::nanoTime);
         this.thread = Thread.ofVirtual().name("doors-" + decider.cluster()).start(this::run);
     }
 
@@ -62,6 +69,7 @@ public final class PodDoors implements AutoCloseable {
             }
             LockSupport.parkNanos(EVERY.toNanos());
         }
+        decider.pools().setOutOfService(Set.of());
     }
 
     private void look(ClusterView view) {
@@ -80,7 +88,27 @@ public final class PodDoors implements AutoCloseable {
                 trouble = String.valueOf(e.getMessage());
             }
         }
+        try {
+            pools.reconcile(spec, topology.epoch());
+            warnOfSharedHosts(spec);
+        } catch (IOException e) {
+            trouble = String.valueOf(e.getMessage());
+        }
         tell(trouble);
+    }
+
+    private void warnOfSharedHosts(ClusterSpec spec) throws IOException {
+        Map<String, String> hosts = new HashMap<>();
+        for (ClusterSpec.Node node : spec.nodes()) {
+            pods.host(node.name()).ifPresent(host -> hosts.put(node.name(), host));
+        }
+        sharedHosts
+                .newlyShared(hosts)
+                .forEach(
+                        (host, nodes) ->
+                                LOG.warnf(
+                                        "several PostgreSQL pods run on one Kubernetes node and would fail together host=%s nodes=%s",
+                                        host, nodes));
     }
 
     private void label(NodeLine node, boolean moving) throws IOException {
@@ -108,8 +136,8 @@ public final class PodDoors implements AutoCloseable {
                             decider.cluster(),
                             ALERT,
                             "warning",
-                            "The labels of the nodes' pods are not kept, so Services may lead to the"
-                                    + " wrong node: "
+                            "The labels of the pods cannot be updated, so Services may route to the"
+                                    + " wrong node or to a failed pool: "
                                     + trouble,
                             Alert.PAGE + "#" + ALERT,
                             now()));

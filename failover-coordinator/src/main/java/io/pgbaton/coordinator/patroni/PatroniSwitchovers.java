@@ -57,7 +57,8 @@ final class PatroniSwitchovers {
         this.book = book;
         this.api = api;
         this.declared = declared;
-        this.pauses = new PoolPauses(decider.store(), decider.cluster());
+        this.pauses =
+                new PoolPauses(decider.store(), decider.cluster(), decider.pools()::outOfService);
         this.answers = new SwitchoverAnswers(context, book);
     }
 

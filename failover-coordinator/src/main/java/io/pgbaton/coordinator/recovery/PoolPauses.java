@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +27,19 @@ public final class PoolPauses {
 
     private final Store store;
     private final String prefix;
+    private final Supplier<Set<String>> outOfService;
 
+    /** Waits for all pools. */
     public PoolPauses(Store store, String cluster) {
+        this(store, cluster, Set::of);
+    }
+
+    /**
+     * @param outOfService the pools that are not waited for, because they receive no new clients.
+     *     Their running transactions are still waited for on the primary.
+     */
+    public PoolPauses(Store store, String cluster, Supplier<Set<String>> outOfService) {
+        this.outOfService = outOfService;
         this.store = store;
         this.prefix = Key.pausesPrefix(cluster);
     }
@@ -86,6 +98,7 @@ public final class PoolPauses {
                             .map(ClusterSpec.Pool::name)
                             .collect(Collectors.toCollection(TreeSet::new));
             while (true) {
+                missing.removeAll(outOfService.get());
                 missing.removeIf(pool -> epoch.equals(paused(pool)));
                 if (missing.isEmpty() || deadline.passed()) {
                     return missing;

@@ -49,7 +49,8 @@ class DrainPlanTest {
                         List.of(),
                         List.of(),
                         new PoolObserved.Logins(ProbeOutcome.ANSWERED, false, 0, null),
-                        queryWait == null ? null : Duration.ofSeconds(queryWait));
+                        queryWait == null ? null : Duration.ofSeconds(queryWait),
+                        false);
 
         // When
         DrainPlan plan =

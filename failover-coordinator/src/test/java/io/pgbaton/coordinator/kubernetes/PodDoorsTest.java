@@ -10,6 +10,7 @@ import io.pgbaton.coordinator.adapter.PoolFeed;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.context.NodePods;
+import io.pgbaton.coordinator.context.PoolPods;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Duration;
@@ -91,6 +92,16 @@ class PodDoorsTest {
                 throw new IllegalStateException("nobody foresaw this");
             }
             labels.put(node, next);
+        }
+
+        @Override
+        public Optional<String> host(String node) {
+            return Optional.empty();
+        }
+
+        @Override
+        public PoolPods pools() {
+            return new InMemoryPoolPods();
         }
 
         @Override

@@ -1,0 +1,69 @@
+package io.pgbaton.coordinator.kubernetes;
+
+import io.pgbaton.coordinator.context.PoolPods.PoolPod;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Decides which pools must receive no new clients. Used by one thread. */
+final class PoolAdmission {
+
+    /** What the health-monitors and etcd report about a pool. */
+    enum Health {
+        /** It answers, and routes to the current epoch's primary. */
+        HEALTHY,
+        /** It does not answer most of the health-monitors that report on it. */
+        UNREACHABLE,
+        /** It was last routed in an earlier epoch. */
+        OUTDATED,
+        UNKNOWN
+    }
+
+    /** A pool that runs in a pod. */
+    record Pool(String name, PoolPod pod, Health health) {}
+
+    /**
+     * Pools that have not answered since their pod was last unready. A replaced pod is ready before
+     * the health-monitors know its address, and a rollout stops the next pod at that moment.
+     */
+    private final Set<String> starting = new HashSet<>();
+
+    /**
+     * Returns the pools to keep out of the Service. A pool is withdrawn only in favour of a healthy
+     * one, and the last ready pod is never kept out.
+     */
+    Set<String> withdrawn(List<Pool> pools) {
+        for (Pool pool : pools) {
+            if (!pool.pod().ready()) {
+                starting.add(pool.name());
+            } else if (pool.health() == Health.HEALTHY) {
+                starting.remove(pool.name());
+            }
+        }
+        // Pods of an older manifest lack the label, so the Service must not select by it.
+        if (pools.stream().anyMatch(pool -> pool.pod().service() == null)) {
+            return Set.of();
+        }
+        List<Pool> ready = pools.stream().filter(pool -> pool.pod().ready()).toList();
+        boolean alternative = ready.stream().anyMatch(pool -> pool.health() == Health.HEALTHY);
+        Set<String> withdrawn = new TreeSet<>();
+        for (Pool pool : pools) {
+            boolean stays = pool.pod().withdrawn() && pool.health() != Health.HEALTHY;
+            if (stays || (alternative && failed(pool))) {
+                withdrawn.add(pool.name());
+            }
+        }
+        return ready.stream().allMatch(pool -> withdrawn.contains(pool.name()))
+                ? Set.of()
+                : withdrawn;
+    }
+
+    private boolean failed(Pool pool) {
+        return switch (pool.health()) {
+            case OUTDATED -> true;
+            case UNREACHABLE -> !starting.contains(pool.name());
+            case HEALTHY, UNKNOWN -> false;
+        };
+    }
+}
