@@ -13,6 +13,11 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]
+  # To keep failed pools out of it.
+  - apiGroups: [""]
+    resources: [services]
+    resourceNames: [orders-rw]
+    verbs: [get, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -86,17 +91,18 @@ spec:
           startupProbe:
             httpGet: { path: /q/health/live, port: http, scheme: HTTPS }
             periodSeconds: 2
+            timeoutSeconds: 30
             failureThreshold: 300
           livenessProbe:
             httpGet: { path: /q/health/live, port: http, scheme: HTTPS }
-            periodSeconds: 10
-            # A host that is short of processor time is no reason to start anew: that costs more of it.
-            timeoutSeconds: 10
-            failureThreshold: 6
+            # A restart costs CPU time and would slow a busy host down further, so only five minutes without an answer cause one.
+            periodSeconds: 30
+            timeoutSeconds: 30
+            failureThreshold: 10
           readinessProbe:
             httpGet: { path: /q/health/ready, port: http, scheme: HTTPS }
             periodSeconds: 2
-            timeoutSeconds: 2
+            timeoutSeconds: 10
           resources:
             requests: { cpu: 100m, memory: 192Mi }
             limits: { memory: 384Mi }

@@ -46,6 +46,7 @@ spec:
           readinessProbe:
             httpGet: { path: /health, port: metrics }
             periodSeconds: 2
+            timeoutSeconds: 10
           resources:
             requests: { cpu: 50m, memory: 128Mi }
             limits: { memory: 1Gi }

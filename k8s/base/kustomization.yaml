@@ -15,6 +15,14 @@ resources:
 labels:
   - pairs: { app.kubernetes.io/part-of: pgbaton }
     includeTemplates: true
+patches:
+  # A DNS pod on a failed host receives queries for about 50 s. By default each of them would block its caller for 10 s.
+  - target: { kind: StatefulSet|Deployment }
+    patch: |
+      - op: add
+        path: /spec/template/spec/dnsConfig
+        value:
+          options: [{ name: timeout, value: "1" }, { name: attempts, value: "1" }, { name: no-tld-query }]
 configMapGenerator:
   # A change of it restarts the coordinators, whose init container applies it.
   - name: cluster

@@ -33,7 +33,10 @@ spec:
     matchLabels: { app.kubernetes.io/name: pgbouncer }
   template:
     metadata:
-      labels: { app.kubernetes.io/name: pgbouncer }
+      # The coordinator sets this label to "no" while the pool is unreachable or routes to an old primary, and during that time
+      # adds the label to the selector of the Service that the annotation names.
+      labels: { app.kubernetes.io/name: pgbouncer, pgbaton.io/accepts-clients: "yes" }
+      annotations: { pgbaton.io/service: orders-rw }
     spec:
       enableServiceLinks: false
       automountServiceAccountToken: false
@@ -69,12 +72,14 @@ spec:
           startupProbe:
             httpGet: { path: /q/health/live, port: http, scheme: HTTPS }
             periodSeconds: 2
+            timeoutSeconds: 30
             failureThreshold: 300
           livenessProbe:
             httpGet: { path: /q/health/live, port: http, scheme: HTTPS }
-            periodSeconds: 10
-            timeoutSeconds: 10
-            failureThreshold: 6
+            # A restart costs CPU time and would slow a busy host down further, so only five minutes without an answer cause one.
+            periodSeconds: 30
+            timeoutSeconds: 30
+            failureThreshold: 10
           resources:
             requests: { cpu: 50m, memory: 192Mi }
             limits: { memory: 384Mi }
@@ -95,6 +100,7 @@ spec:
           readinessProbe:
             exec: { command: [grep, --quiet, host=, /run/pgbouncer/databases.ini] }
             periodSeconds: 5
+            timeoutSeconds: 10
           lifecycle:
             # New clients go elsewhere first; then the image's SIGINT lets transactions end.
             preStop:

@@ -55,16 +55,18 @@ spec:
           startupProbe:
             httpGet: { path: /q/health/live, port: http, scheme: HTTPS }
             periodSeconds: 2
+            timeoutSeconds: 30
             failureThreshold: 300
           livenessProbe:
             httpGet: { path: /q/health/live, port: http, scheme: HTTPS }
-            periodSeconds: 10
-            timeoutSeconds: 10
-            failureThreshold: 6
+            # A restart costs CPU time and would slow a busy host down further, so only five minutes without an answer cause one.
+            periodSeconds: 30
+            timeoutSeconds: 30
+            failureThreshold: 10
           readinessProbe:
             httpGet: { path: /q/health/ready, port: http, scheme: HTTPS }
             periodSeconds: 2
-            timeoutSeconds: 2
+            timeoutSeconds: 10
           resources:
             requests: { cpu: 50m, memory: 192Mi }
             limits: { memory: 384Mi }

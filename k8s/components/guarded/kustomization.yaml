@@ -1,4 +1,4 @@
-# What a shared cluster wants: drains take one member at a time, members have hosts of their own.
+# For three or more hosts: drains evict one member at a time, and members run on different hosts and, if possible, in different zones.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [budgets.yaml]
@@ -12,6 +12,11 @@ patches:
             maxSkew: 1
             whenUnsatisfiable: DoNotSchedule
             labelSelector: { matchLabels: { app.kubernetes.io/name: postgres } }
+          - topologyKey: topology.kubernetes.io/zone
+            maxSkew: 1
+            whenUnsatisfiable: ScheduleAnyway
+            nodeTaintsPolicy: Honor
+            labelSelector: { matchLabels: { app.kubernetes.io/name: postgres } }
   - target: { kind: StatefulSet, name: etcd }
     patch: |
       - op: add
@@ -20,6 +25,11 @@ patches:
           - topologyKey: kubernetes.io/hostname
             maxSkew: 1
             whenUnsatisfiable: DoNotSchedule
+            labelSelector: { matchLabels: { app.kubernetes.io/name: etcd } }
+          - topologyKey: topology.kubernetes.io/zone
+            maxSkew: 1
+            whenUnsatisfiable: ScheduleAnyway
+            nodeTaintsPolicy: Honor
             labelSelector: { matchLabels: { app.kubernetes.io/name: etcd } }
   # In a rollout, when new monitors start beside the old ones, it is the base's preference that keeps the new ones apart.
   - target: { kind: Deployment, name: health-monitor-.* }
@@ -30,4 +40,36 @@ patches:
           - topologyKey: kubernetes.io/hostname
             maxSkew: 1
             whenUnsatisfiable: DoNotSchedule
+            # A tainted control-plane node must not count as an empty host, or the new pods of a rollout stay Pending.
+            nodeTaintsPolicy: Honor
+            # A drained host is tainted too. Its monitor must wait for it, instead of joining another monitor permanently.
+            minDomains: 3
             labelSelector: { matchLabels: { app.kubernetes.io/name: health-monitor } }
+          - topologyKey: topology.kubernetes.io/zone
+            maxSkew: 1
+            whenUnsatisfiable: ScheduleAnyway
+            nodeTaintsPolicy: Honor
+            labelSelector: { matchLabels: { app.kubernetes.io/name: health-monitor } }
+  # Not a spread constraint: on hosts without a zone label, that would disable the base's spreading over hosts.
+  - target: { kind: StatefulSet, name: pgbouncer }
+    patch: |
+      - op: add
+        path: /spec/template/spec/affinity
+        value:
+          podAntiAffinity:
+            preferredDuringSchedulingIgnoredDuringExecution:
+              - weight: 100
+                podAffinityTerm:
+                  topologyKey: topology.kubernetes.io/zone
+                  labelSelector: { matchLabels: { app.kubernetes.io/name: pgbouncer } }
+  - target: { kind: Deployment, name: failover-coordinator }
+    patch: |
+      - op: add
+        path: /spec/template/spec/affinity
+        value:
+          podAntiAffinity:
+            preferredDuringSchedulingIgnoredDuringExecution:
+              - weight: 100
+                podAffinityTerm:
+                  topologyKey: topology.kubernetes.io/zone
+                  labelSelector: { matchLabels: { app.kubernetes.io/name: failover-coordinator } }

@@ -42,13 +42,13 @@ spec:
           startupProbe:
             httpGet: { path: /liveness, port: patroni, scheme: HTTPS }
             periodSeconds: 2
-            timeoutSeconds: 5
+            timeoutSeconds: 30
             failureThreshold: 150
           livenessProbe:
             httpGet: { path: /liveness, port: patroni, scheme: HTTPS }
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
+            periodSeconds: 30
+            timeoutSeconds: 30
+            failureThreshold: 10
           volumeMounts:
             - { name: patroni, mountPath: /etc/patroni, readOnly: true }
         - name: pgbackrest

@@ -1,4 +1,5 @@
 # A whole cluster on one Kubernetes node, to look around in: ./pgbaton images, then kubectl apply -k k8s/overlays/lab
+# All PostgreSQL pods run on the same node, even if there are several. To survive the loss of a node, use ../lab-three-nodes.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: pgbaton-lab

@@ -8,6 +8,7 @@ resources:
 components:
   - ../../components/values
   - ../../components/guarded
+  - ../../components/priority
 images:
   - { name: pgbaton/pgbaton, newName: registry.example.com/pgbaton/pgbaton }
   - { name: pgbaton/postgres, newName: registry.example.com/pgbaton/postgres }

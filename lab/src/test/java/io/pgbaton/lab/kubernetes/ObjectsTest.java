@@ -28,6 +28,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
+import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClass;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.lab.host.Commands;
@@ -68,6 +69,7 @@ class ObjectsTest {
                     entry("apps/v1/StatefulSet", StatefulSet.class),
                     entry("batch/v1/Job", Job.class),
                     entry("networking.k8s.io/v1/NetworkPolicy", NetworkPolicy.class),
+                    entry("scheduling.k8s.io/v1/PriorityClass", PriorityClass.class),
                     entry("policy/v1/PodDisruptionBudget", PodDisruptionBudget.class));
 
     /** Fabric8's classes keep what they do not know; here it is an error. */
@@ -91,6 +93,13 @@ class ObjectsTest {
             - topologyKey: kubernetes.io/hostname
               maxSkew: 1
               whenUnsatisfiable: DoNotSchedule
+              nodeTaintsPolicy: Honor
+              minDomains: 3
+              labelSelector: { matchLabels: { app.kubernetes.io/name: health-monitor } }
+            - topologyKey: topology.kubernetes.io/zone
+              maxSkew: 1
+              whenUnsatisfiable: ScheduleAnyway
+              nodeTaintsPolicy: Honor
               labelSelector: { matchLabels: { app.kubernetes.io/name: health-monitor } }
             """;
 
@@ -132,7 +141,7 @@ class ObjectsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lab", "lab-patroni", "staging", "production"})
+    @ValueSource(strings = {"lab", "lab-patroni", "lab-three-nodes", "staging", "production"})
     void shouldBuildWhatKubernetesKnows(String overlay) throws IOException {
         // When
         List<JsonNode> objects = built(overlay);
@@ -155,6 +164,28 @@ class ObjectsTest {
 
         // Then
         assertThat(constraints).hasSize(3).containsOnly(apart);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lab-patroni", "production"})
+    void shouldNotRestartAContainerThatIsOnlySlow(String overlay) throws IOException {
+        // When
+        JsonNode pods = STRICT.valueToTree(pods(overlay, ""));
+
+        // Then
+        for (String kind : List.of("startupProbe", "livenessProbe")) {
+            assertThat(pods.findValues(kind))
+                    .isNotEmpty()
+                    .allSatisfy(
+                            probe -> {
+                                assertThat(probe.path("timeoutSeconds").asInt())
+                                        .isGreaterThanOrEqualTo(30);
+                                assertThat(
+                                                probe.path("periodSeconds").asInt()
+                                                        * probe.path("failureThreshold").asInt())
+                                        .isGreaterThanOrEqualTo(300);
+                            });
+        }
     }
 
     /** A monitor that looks for its own vantage only would keep away from no other. */
