@@ -21,11 +21,13 @@ scripts() {
     # The parts of the entry script share variables, which each alone does not show.
     [[ ! -x $toolbox/usr/bin/shellcheck ]] ||
         "$copy/pgbaton" toolbox shellcheck --severity=warning --exclude=SC2034,SC2154 --external-sources \
-            --source-path=SCRIPTDIR pgbaton lab/scripts/*.sh k8s/make-secrets k8s/images/* \
+            --source-path=SCRIPTDIR pgbaton lab/scripts/*.sh lab/kubernetes/{kube,*.sh} k8s/make-secrets k8s/images/* \
             pipelines/{common.sh,get-command,check,apply,wait,measure,approved} \
             ansible/roles/written/files/write.sh packages/pgbaton/usr/bin/pgbaton packages/pgbaton-services/usr/lib/pgbaton/service packages/pgbaton-kafka/usr/lib/pgbaton/kafka-broker \
             cluster/src/main/resources/io/pgbaton/cluster/backup/pgbaton-archive
 }
+
+python_sources() { [[ ! -x $toolbox/usr/bin/pyflakes3 ]] || "$copy/pgbaton" toolbox pyflakes3 lab/kubernetes/node; }
 
 playbooks() {
     local collections=$copy/target/collections
@@ -59,6 +61,7 @@ mkdir -p "$copy"
 tar -C "$here" --exclude=./.git --exclude=target -cf - . | tar -C "$copy" -xf -
 cd -- "$copy" || exit
 part scripts scripts
+part python python_sources
 part playbooks playbooks
 part code code "$@"
 part dist "$copy/pgbaton" dist --jars

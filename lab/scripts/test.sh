@@ -13,7 +13,7 @@ here=$1 begun=$2 which=${3-}
 . "$here/lab/scripts/long-tests.sh"
 # shellcheck source=test-report.sh
 . "$here/lab/scripts/test-report.sh"
-[[ -z $which || $which == all ]] || die "test $which: there are 'test' and 'test all'." "For some tests only: ./pgbaton mvn -pl MODULE -am verify"
+[[ -z $which || $which == all ]] || die "test $which: there are 'test', 'test kubernetes' and 'test all'." "For some tests only: ./pgbaton mvn -pl MODULE -am verify"
 # What takes longer would not land.
 minutes=${PGBATON_TEST_MINUTES:-75}
 [[ $minutes =~ ^[1-9][0-9]{0,4}$ ]] || die "PGBATON_TEST_MINUTES=$minutes: this must be a number of minutes, such as 75."
@@ -86,6 +86,13 @@ if ((status == 0)) && hosts_can_boot; then
     else
         hosts_failed=1 status=1
     fi
+fi
+
+# The reports of these tests replace those in which they were skipped.
+if [[ $which == all ]]; then
+    say "three Kubernetes nodes"
+    find "$here/target/checks" -path '*/target/*-reports/TEST-*.kubernetes.*.xml' -exec grep -q '<skipped' {} \; -delete
+    in_time "the tests on Kubernetes" "$here/pgbaton" test kubernetes || status=1
 fi
 
 count_tests

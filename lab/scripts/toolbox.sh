@@ -9,7 +9,7 @@ packages=(
     openjdk-25-jdk-headless ca-certificates ca-certificates-java rpm
 )
 # Only for those who run the tests, some 600 MB: repmgr, a browser, what builds Kubernetes' objects, linters, and Ansible.
-test_packages=(postgresql-17-repmgr chromium chromium-driver kustomize shellcheck ansible-core ansible-lint openssh-client prometheus prometheus-alertmanager)
+test_packages=(postgresql-17-repmgr chromium chromium-driver kustomize shellcheck pyflakes3 ansible-core ansible-lint openssh-client prometheus prometheus-alertmanager)
 # Only for those who make packages.
 pack_packages=(python3-pip binutils unzip)
 # Raise when the way the toolbox is built changes.
@@ -42,7 +42,7 @@ ensure_toolbox() {
 ensure_test_packages() {
     if [[ -n ${PGBATON_TEST_KUBECONFIG-} ]]; then test_packages+=(kubernetes-client); fi
     add_packages "repmgr, a browser, Prometheus, kustomize, Ansible and linters for the tests" "${test_packages[*]}" \
-        repmgrd chromium chromedriver kustomize shellcheck ansible-lint ssh promtool prometheus-alertmanager ${PGBATON_TEST_KUBECONFIG:+kubectl} ||
+        repmgrd chromium chromedriver kustomize shellcheck pyflakes3 ansible-lint ssh promtool prometheus-alertmanager ${PGBATON_TEST_KUBECONFIG:+kubectl} ||
         say "this machine lacks what some tests need, so they are skipped; install it: apt-get install ${test_packages[*]}"
 }
 

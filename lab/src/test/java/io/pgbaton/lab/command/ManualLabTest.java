@@ -6,6 +6,7 @@ import io.pgbaton.cluster.manual.ManualPages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,8 +45,8 @@ class ManualLabTest {
                         "chaos", new ChaosCommand());
         Object named = all.get(command.words().getFirst());
 
-        // Then: nothing is thrown
-        if (named != null) {
+        // Then: nothing is thrown. The entry script runs the Kubernetes demo itself.
+        if (named != null && !command.words().equals(List.of("demo", "--kubernetes"))) {
             new CommandLine(named)
                     .setCaseInsensitiveEnumValuesAllowed(true)
                     .parseArgs(command.words().stream().skip(1).toArray(String[]::new));

@@ -32,7 +32,7 @@ class PatroniClusterTest {
     @Order(1)
     void shouldMoveTheRoleWithoutAFailedStatement() {
         // Given
-        String before = CLUSTER.primary();
+        String before = CLUSTER.primary().name();
 
         // When
         CLUSTER.kubectl().pgbaton("switchover");
@@ -46,7 +46,7 @@ class PatroniClusterTest {
     @Order(2)
     void shouldHandTheRoleOnWhenTheLeadersPodIsDeleted() {
         // Given
-        String before = CLUSTER.primary();
+        String before = CLUSTER.primary().name();
 
         // When
         CLUSTER.kubectl().run("delete", "pod", before);
@@ -61,11 +61,14 @@ class PatroniClusterTest {
     @Order(3)
     void shouldServeClientsAgainWhenThePostmasterIsKilled() {
         // When
-        CLUSTER.killPostmaster(CLUSTER.primary());
+        CLUSTER.killPostmaster(CLUSTER.primary().name());
 
         // Then
         CLUSTER.awaitWrites();
-        assertThat(CLUSTER.failed()).hasSizeLessThan(2);
+        assertThat(CLUSTER.failed())
+                .filteredOn(Clients.Write::reconnects)
+                .extracting(Clients.Write::client)
+                .doesNotHaveDuplicates();
     }
 
     @Test

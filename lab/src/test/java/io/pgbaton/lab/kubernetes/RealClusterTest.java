@@ -3,6 +3,7 @@ package io.pgbaton.lab.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,6 +25,8 @@ class RealClusterTest {
     private static final ClusterUnderLoad CLUSTER = ClusterUnderLoad.of("lab", "pgbaton-lab");
     private static final Kubectl KUBECTL = CLUSTER.kubectl();
 
+    private final Instant began = Instant.now();
+
     @BeforeAll
     static void allIsReadyAndClientsWrite() {
         CLUSTER.begin();
@@ -38,20 +41,20 @@ class RealClusterTest {
     @Order(1)
     void shouldHandTheRoleOnWhenThePrimarysPodIsDeleted() {
         // Given
-        String before = CLUSTER.primary();
+        String before = CLUSTER.primary().name();
 
         // When
         KUBECTL.run("delete", "pod", before);
 
         // Then
         CLUSTER.awaitStandby(before);
-        assertThat(CLUSTER.failed()).isEmpty();
+        assertThat(CLUSTER.clients().failedSince(began)).isEmpty();
     }
 
     /** The other one takes the new clients. */
     @Test
     @Order(2)
-    void shouldNotFailClientsWhenAPgBouncersPodIsDeleted() {
+    void shouldNotFailNewClientsWhenAPgBouncersPodIsDeleted() {
         for (String pod : List.of("pgbouncer-0", "pgbouncer-1")) {
             // When
             KUBECTL.run("delete", "pod", pod);
@@ -60,7 +63,7 @@ class RealClusterTest {
 
         // Then
         CLUSTER.awaitWrites();
-        assertThat(CLUSTER.failed()).isEmpty();
+        assertThat(CLUSTER.clients().failedSince(began)).noneMatch(Clients.Write::reconnects);
     }
 
     /** A pod is ready once its node streams: the next one goes only then. */
@@ -73,7 +76,7 @@ class RealClusterTest {
 
         // Then
         CLUSTER.awaitWrites();
-        assertThat(CLUSTER.failed()).isEmpty();
+        assertThat(CLUSTER.clients().failedSince(began)).isEmpty();
     }
 
     @Test
@@ -88,14 +91,14 @@ class RealClusterTest {
             CLUSTER.awaitRollout("statefulset/etcd");
         }
         CLUSTER.awaitWrites();
-        assertThat(CLUSTER.failed()).isEmpty();
+        assertThat(CLUSTER.clients().failedSince(began)).isEmpty();
     }
 
     @Test
     @Order(5)
     void shouldFailOverWhenThePostmasterIsKilled() {
         // Given
-        String before = CLUSTER.primary();
+        String before = CLUSTER.primary().name();
         KUBECTL.pgbaton("release", "--ack");
 
         // When

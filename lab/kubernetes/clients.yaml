@@ -1,0 +1,67 @@
+# Four clients on each node write through the Service orders-rw, with the settings that docs/kubernetes-production.md recommends.
+# They print a line for each statement: "kept" or "failed", the client, the time, the pool's address, and the row's id or the error.
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  name: clients
+spec:
+  selector:
+    matchLabels: { app.kubernetes.io/name: clients }
+  template:
+    metadata:
+      labels: { app.kubernetes.io/name: clients }
+    spec:
+      terminationGracePeriodSeconds: 1
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      dnsConfig:
+        options: [{ name: timeout, value: "1" }, { name: attempts, value: "1" }, { name: no-tld-query }]
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 999
+        fsGroup: 999
+        seccompProfile: { type: RuntimeDefault }
+      containers:
+        - name: clients
+          image: pgbaton/postgres:0.1.0
+          env:
+            - { name: NODE, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }
+            - { name: PGPASSWORD, valueFrom: { secretKeyRef: { name: pgbaton-passwords, key: app } } }
+            - name: CONNECTION
+              value: >-
+                host=orders-rw port=6432 dbname=orders user=app sslmode=verify-full sslrootcert=/run/secrets/tls/ca.crt
+                connect_timeout=3 keepalives_idle=2 keepalives_interval=1 keepalives_count=3 tcp_user_timeout=3000
+          command:
+            - bash
+            - -c
+            - |
+              # session CLIENT STATEMENTS
+              session() {
+                  local pool=- error='' line
+                  while read -r line; do
+                      if [[ $line =~ ^[0-9a-f.:]+\|[0-9a-f-]{36}$ ]]; then
+                          pool=${line%|*}
+                          echo "kept $NODE/$1 $EPOCHREALTIME $pool ${line#*|}"
+                      elif [[ $line ]]; then
+                          error+=" $line"
+                      fi
+                  done < <(psql -XAtq "$CONNECTION" 2>&1 <<<"insert into kept default values returning inet_client_addr(), id \watch i=0.2 c=$2")
+                  [[ -z $error ]] || echo "failed $NODE/$1 $EPOCHREALTIME $pool$error"
+              }
+              client() { while :; do session "$@"; sleep 0.3; done; }
+              # After a power loss, the log starts with what was acknowledged before.
+              touch /record/log && cat /record/log
+              until psql -Xq "$CONNECTION" -c 'create table if not exists kept (id uuid primary key default gen_random_uuid())' 2>/dev/null; do sleep 1; done
+              { client short 1 & client long-1 100 & client long-2 130 & client long-3 170; } | tee -a /record/log
+          resources:
+            requests: { cpu: 50m, memory: 32Mi }
+            limits: { memory: 128Mi }
+          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
+          volumeMounts:
+            - { name: authority, mountPath: /run/secrets/tls, readOnly: true }
+            - { name: record, mountPath: /record }
+      volumes:
+        - name: authority
+          secret: { secretName: pgbaton-pgbouncer, items: [{ key: ca.crt, path: ca.crt }] }
+        - name: record
+          emptyDir: {}

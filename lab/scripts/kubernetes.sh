@@ -1,0 +1,79 @@
+#!/usr/bin/env bash
+# kubernetes.sh CHECKOUT test [TESTS] | demo [--keep]: starts a Kubernetes cluster of three nodes with pgbaton's images, runs the
+# tests or the demo on it, and removes it. TESTS selects tests, as Maven's -Dtest does.
+set -euo pipefail
+here=$1 action=$2
+shift 2
+# shellcheck source=common.sh
+. "$here/lab/scripts/common.sh"
+# shellcheck source=test-report.sh
+. "$here/lab/scripts/test-report.sh"
+
+kube=$here/lab/kubernetes/kube
+work=$here/target/kubernetes
+all_tests=KubernetesPodsTest,NodeFailureTest,RealClusterTest,PatroniClusterTest
+
+start_cluster() {
+    "$kube" install
+    "$here/pgbaton" images
+    say "starting Kubernetes with three nodes (logs: /var/log/pgbaton-kube)"
+    local kubeconfig
+    kubeconfig=$("$kube" up 3)
+    trap '"$kube" down' EXIT
+    trap 'exit 130' INT TERM HUP
+    say "importing the images"
+    "$kube" load "$here/target/images/pgbaton-images.tar"
+    # The tests run in the toolbox, which has the checkout but not this machine's /var. They leave it to control the hosts.
+    install -D -m 600 "$kubeconfig" "$work/kubeconfig"
+    install "$cache/kubernetes/programs/bin/kubectl" "$work/kubectl"
+    PGBATON_TEST_KUBE=$(printf '%s\n' nsenter "--mount=/proc/$$/ns/mnt" env "PGBATON_CACHE=$(realpath "$cache")" "$kube")
+    export PGBATON_TEST_KUBE PGBATON_TEST_KUBECONFIG=$work/kubeconfig PGBATON_TEST_KUBECTL=$work/kubectl
+    export PGBATON_TEST_IMAGE=pgbaton/etcd:0.1.0
+}
+
+# Only the reports of this run count.
+reports() { find "$here"/{lab,failover-coordinator}/target -path '*-reports/TEST-*.xml' -newer "$work/kubeconfig" "$@"; }
+
+run_tests() {
+    local status=0
+    "$here/pgbaton" mvn -B -Dstyle.color=never -Dquick -Dunits.skip=false --fail-at-end -pl lab,failover-coordinator -am test \
+        "-Dtest=$1" -Dsurefire.failIfNoSpecifiedTests=false 2>&1 | tee "$work/test.log" |
+        grep --line-buffered -E '^\[ERROR\]|Tests run|^\[INFO\] Running|^[^[]' || status=1
+    count_tests
+    if ((skipped > 0)); then tell_skipped; fi
+    ((tests > 0)) || say "no test has run: see $work/test.log"
+    echo "$((tests - failed - skipped)) passed, $failed failed, $skipped skipped"
+    ((status == 0 && tests > 0 && failed == 0 && skipped == 0))
+}
+
+run_demo() {
+    cd -- "$here/lab"
+    "$here/pgbaton" toolbox java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m -cp 'target/classes:target/lib/*' \
+        io.pgbaton.lab.kubernetes.PowerLossDemo
+}
+
+case $action:$#:${1-} in
+test:0: | test:1:[A-Z]*)
+    start_cluster
+    run_tests "${1-$all_tests}"
+    ;;
+demo:0:)
+    start_cluster
+    run_demo
+    ;;
+demo:1:--keep)
+    start_cluster
+    run_demo
+    trap - EXIT
+    say "the cluster is still running: use it with '$kube kubectl -n pgbaton-lab ...', and remove it with '$kube down'"
+    ;;
+*)
+    if [[ $action == test ]]; then
+        usage="usage: ./pgbaton test kubernetes [TESTS]    TESTS: some of $all_tests"
+    else
+        usage="usage: ./pgbaton demo --kubernetes [--keep]"
+    fi
+    [[ ${1-} == -h || ${1-} == --help ]] || die "unexpected arguments: $*" "$usage"
+    echo "$usage"
+    ;;
+esac

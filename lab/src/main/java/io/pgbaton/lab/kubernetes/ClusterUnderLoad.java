@@ -1,0 +1,127 @@
+package io.pgbaton.lab.kubernetes;
+
+import io.pgbaton.lab.kubernetes.Clients.Write;
+import io.pgbaton.lab.kubernetes.Kubectl.Pod;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * An overlay, deployed on the cluster that PGBATON_TEST_KUBECONFIG names, whose nodes have the
+ * images of {@code ./pgbaton images}. Clients write all the time. The working directory must be the
+ * lab module's.
+ *
+ * @param overlay its directory in k8s/overlays
+ */
+record ClusterUnderLoad(String overlay, Kubectl kubectl) {
+
+    static ClusterUnderLoad of(String overlay, String namespace) {
+        return new ClusterUnderLoad(overlay, new Kubectl(namespace));
+    }
+
+    Clients clients() {
+        return new Clients(kubectl);
+    }
+
+    /** Returns once all pods are ready and the clients write. */
+    void begin() {
+        kubectl.run("apply", "-k", Path.of("../k8s/overlays", overlay).toString());
+        awaitRollouts();
+        kubectl.run("apply", "-f", "kubernetes/clients.yaml");
+        awaitRollout("daemonset/clients");
+        awaitWrites();
+    }
+
+    /** Deletes the namespace. Its pods are not given time for a switchover. */
+    void end() {
+        kubectl.run("delete", "deploy,statefulset,daemonset", "--all", "--cascade=orphan");
+        kubectl.run("delete", "replicasets", "--all", "--cascade=orphan");
+        kubectl.run("delete", "pods", "--all", "--grace-period=1", "--wait=false");
+        kubectl.run("delete", "namespace", kubectl.namespace(), Kubectl.TIMEOUT);
+    }
+
+    void awaitRollouts() {
+        kubectl.run("get", "deploy,statefulset", "-o", "name").lines().forEach(this::awaitRollout);
+    }
+
+    void awaitRollout(String set) {
+        kubectl.run("rollout", "status", set, Kubectl.TIMEOUT);
+    }
+
+    /** Waits until exactly one pod is labelled as the primary. */
+    Pod primary() {
+        return primaryOtherThan("");
+    }
+
+    /** Waits until the only pod that is labelled as the primary is not the given one. */
+    Pod primaryOtherThan(String old) {
+        List<Pod> found = new ArrayList<>();
+        Kubectl.await(
+                "a primary",
+                () -> {
+                    found.clear();
+                    found.addAll(kubectl.pods("pgbaton.io/role=primary"));
+                    return found.size() == 1 && !found.getFirst().name().equals(old);
+                });
+        return found.getFirst();
+    }
+
+    /** Kills the server at once, as a bug or the out-of-memory killer would. */
+    void killPostmaster(String node) {
+        String pid = "kill -9 $(head -n 1 /var/lib/postgresql/data/postmaster.pid)";
+        kubectl.run("exec", node, "--container=postgres", "--", "bash", "-c", pid);
+    }
+
+    /** Waits until another node is the primary, this one streams, and the clients write. */
+    void awaitStandby(String node) {
+        primaryOtherThan(node);
+        Kubectl.await(
+                node + " to come back as a standby",
+                () ->
+                        query(node, "select status from pg_stat_wal_receiver")
+                                .equals(List.of("streaming")));
+        awaitWrites();
+    }
+
+    void awaitWrites() {
+        clients().awaitWrites(clients().pods());
+    }
+
+    /** Returns all statements that have failed. */
+    List<Write> failed() {
+        return clients().failedSince(Instant.EPOCH);
+    }
+
+    /** Returns the ids of the rows that were acknowledged and are missing on the primary. */
+    Set<String> lost() {
+        Set<String> acknowledged =
+                clients().writes(clients().pods()).stream()
+                        .filter(Write::acknowledged)
+                        .map(Write::detail)
+                        .collect(Collectors.toCollection(TreeSet::new));
+        if (acknowledged.isEmpty()) {
+            throw new IllegalStateException("the clients' logs contain no acknowledged write");
+        }
+        query(primary().name(), "select id from kept").forEach(acknowledged::remove);
+        return acknowledged;
+    }
+
+    private List<String> query(String node, String sql) {
+        return kubectl.run(
+                        "exec",
+                        node,
+                        "--container=postgres",
+                        "--",
+                        "psql",
+                        "--dbname=orders",
+                        "--no-align",
+                        "--tuples-only",
+                        "--command=" + sql)
+                .lines()
+                .toList();
+    }
+}

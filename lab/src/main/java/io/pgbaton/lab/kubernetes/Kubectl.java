@@ -1,0 +1,107 @@
+package io.pgbaton.lab.kubernetes;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.cluster.store.Json;
+import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.Commands;
+import io.pgbaton.lab.host.LabFailure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+
+/** Runs kubectl in a namespace of the cluster that PGBATON_TEST_KUBECONFIG names. */
+record Kubectl(String namespace) {
+
+    static final Duration PATIENCE = Duration.ofMinutes(10);
+    static final String TIMEOUT = "--timeout=" + PATIENCE.toSeconds() + "s";
+
+    /** Each call of kubectl takes CPU time from the cluster. */
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    /** A pod, as far as the tests need it. */
+    record Pod(String name, String node, String address, boolean ready) {}
+
+    /** Waits for a condition. A command that fails counts as "not yet". */
+    static void await(String what, BooleanSupplier condition) {
+        AtomicReference<String> error = new AtomicReference<>("");
+        Await.until(
+                () -> what + error.get(),
+                PATIENCE,
+                POLL,
+                () -> {
+                    try {
+                        error.set("");
+                        return condition.getAsBoolean();
+                    } catch (LabFailure e) {
+                        error.set(" (" + e.what() + ": " + e.advice() + ")");
+                        return false;
+                    }
+                });
+    }
+
+    /** Returns the command's output. */
+    String run(String... words) {
+        List<String> all =
+                new ArrayList<>(
+                        List.of(
+                                System.getenv().getOrDefault("PGBATON_TEST_KUBECTL", "kubectl"),
+                                "--kubeconfig=" + System.getenv("PGBATON_TEST_KUBECONFIG"),
+                                "--namespace=" + namespace));
+        all.addAll(List.of(words));
+        return Commands.run(all.toArray(String[]::new));
+    }
+
+    /** Returns the objects of a kind that match a label selector. */
+    List<JsonNode> list(String kind, String selector) {
+        try {
+            return Json.mapper()
+                    .readTree(run("get", kind, "--selector=" + selector, "--output=json"))
+                    .path("items")
+                    .valueStream()
+                    .toList();
+        } catch (JsonProcessingException e) {
+            throw new LabFailure("kubectl did not print JSON", e.getOriginalMessage(), e);
+        }
+    }
+
+    /** Returns the pods that match a label selector, without those that are being deleted. */
+    List<Pod> pods(String selector) {
+        return list("pods", selector).stream()
+                .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
+                .map(
+                        pod ->
+                                new Pod(
+                                        pod.at("/metadata/name").asText(),
+                                        pod.at("/spec/nodeName").asText(),
+                                        pod.at("/status/podIP").asText(),
+                                        pod.at("/status/conditions")
+                                                .valueStream()
+                                                .anyMatch(Kubectl::isReady)))
+                .toList();
+    }
+
+    private static boolean isReady(JsonNode condition) {
+        return condition.path("type").asText().equals("Ready")
+                && condition.path("status").asText().equals("True");
+    }
+
+    /** Returns the names of the pods that a Service routes new connections to. */
+    List<String> endpoints(String service) {
+        return list("endpointslices", "kubernetes.io/service-name=" + service).stream()
+                .flatMap(slice -> slice.path("endpoints").valueStream())
+                .filter(endpoint -> endpoint.at("/conditions/ready").asBoolean())
+                .map(endpoint -> endpoint.at("/targetRef/name").asText())
+                .toList();
+    }
+
+    /** Runs the pgbaton command, as its users do. */
+    String pgbaton(String... words) {
+        List<String> all =
+                new ArrayList<>(List.of("exec", "deploy/backup-scheduler", "--", "pgbaton"));
+        all.addAll(List.of(words));
+        return run(all.toArray(String[]::new));
+    }
+}
