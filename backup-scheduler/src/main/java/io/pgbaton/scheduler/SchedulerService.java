@@ -8,6 +8,7 @@ import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.bus.EventPublisher;
+import io.pgbaton.connect.dns.ClusterHosts;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeDialer;
@@ -64,7 +65,7 @@ public class SchedulerService {
         Store opened = EtcdStore.connect(config.etcd().endpoints(), EtcdAccess.of(config.etcd()));
         EventPublisher publisher =
                 new EventPublisher(kafka, "/pgbaton/backup-scheduler/" + config.instance());
-        ClusterFeed views = new ClusterFeed(opened, this::accept);
+        ClusterFeed views = new ClusterFeed(opened, ClusterHosts.keptBefore(this::accept));
         store = opened;
         events = publisher;
         feed = views;

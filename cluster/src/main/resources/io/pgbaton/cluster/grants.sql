@@ -125,6 +125,32 @@ create or replace function pgbaton.test_replication_login(role_name name, connin
 revoke all on function pgbaton.test_replication_login(name, text) from public;
 grant execute on function pgbaton.test_replication_login(name, text) to ${control};
 
+-- Logs in at another node in the same way, and returns that server's start time and address, or null if the login
+-- fails. pgbaton uses it to find a hostaddr for primary_conninfo, so that a failover needs no DNS answer.
+create or replace function pgbaton.locate_server(role_name name, conninfo text) returns text
+  language plpgsql security definer set search_path = pg_catalog, pg_temp
+  as $$
+  declare
+    dblink regnamespace := (select extnamespace from pg_extension where extname = 'dblink');
+    server text;
+  begin
+    if dblink is null then
+      raise 'the contrib extension dblink is not installed in database postgres';
+    end if;
+    if not exists (select from pg_roles where rolname = role_name and rolname !~ '[\s''\\]'
+                      and (oid = to_regrole('${replication}') or rolreplication and not rolsuper)) then
+      raise '% is not a replication role', role_name;
+    end if;
+    execute format('select server from %s.dblink($1, $2) as remote(server text)', dblink) into server
+      using format('application_name=pgbaton-look %s connect_timeout=2 dbname=postgres user=%s', conninfo, role_name),
+            'select concat((extract(epoch from pg_postmaster_start_time()) * 1000000)::bigint, '' '', host(inet_server_addr()))';
+    return server;
+  exception when sqlclient_unable_to_establish_sqlconnection then
+    return null;
+  end $$;
+revoke all on function pgbaton.locate_server(name, text) from public;
+grant execute on function pgbaton.locate_server(name, text) to ${control};
+
 -- The file names in the server's library directories, to find an extension's library that a standby lacks.
 create or replace function pgbaton.library_files() returns setof text
   language sql security definer set search_path = pg_catalog, pg_temp

@@ -13,6 +13,7 @@ import io.pgbaton.cluster.store.Registration;
 import io.pgbaton.connect.bus.EventFollower;
 import io.pgbaton.connect.bus.EventPublisher;
 import io.pgbaton.connect.bus.Topics;
+import io.pgbaton.connect.dns.ClusterHosts;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.connect.postgres.PgDialer;
 import io.pgbaton.coordinator.adapter.EvidenceFeed;
@@ -123,7 +124,7 @@ public class Coordinator {
                         bootstrap.getSourceOrdinal() > OWN_SETTINGS,
                         () -> !deciding().isEmpty(),
                         new Topics(brokers)::ensure);
-        this.feed = new ClusterFeed(store, this::seen);
+        this.feed = new ClusterFeed(store, ClusterHosts.keptBefore(this::seen));
         this.oldCopies = new StoreRollback(store, instance, Clock.systemUTC());
         feed.onLoss(this::lost);
         MonitorDirectory monitors = new MonitorDirectory(store);

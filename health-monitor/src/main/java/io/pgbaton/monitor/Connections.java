@@ -9,6 +9,7 @@ import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.connect.bus.EventPublisher;
+import io.pgbaton.connect.dns.ClusterHosts;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.postgres.PgDialer;
@@ -57,7 +58,8 @@ class Connections implements ExternalServices {
 
     @Override
     public Feed feed(Store store, Consumer<ClusterView> onChange) {
-        ClusterFeed feed = new ClusterFeed(store, Connections::read, onChange);
+        ClusterFeed feed =
+                new ClusterFeed(store, Connections::read, ClusterHosts.keptBefore(onChange));
         feed.start();
         return new Feed() {
             @Override

@@ -3,6 +3,7 @@ package io.pgbaton.pools;
 import io.pgbaton.cluster.access.EtcdSettings;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,9 @@ public interface PoolsConfig {
      * own host, so each PgBouncer host has a configurator for that host's.
      */
     Optional<Set<String>> pools();
+
+    /** The file that the pools on this host have mounted as /etc/hosts (docs/dns.md). */
+    Optional<Path> hostsFile();
 
     /** Where etcd is. */
     Etcd etcd();

@@ -9,6 +9,7 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Registration;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.bus.EventPublisher;
+import io.pgbaton.connect.dns.ClusterHosts;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.postgres.PgDialer;
@@ -46,6 +47,7 @@ public class PoolsService {
     private final Brokers kafka;
     private final MeterRegistry meters;
     private final NodeDialer dialer;
+    private final PoolHosts hosts;
     private @Nullable Store store;
     private @Nullable EventPublisher events;
     private @Nullable PoolFleet fleet;
@@ -63,6 +65,7 @@ public class PoolsService {
         this.kafka = new Brokers(bootstrap, kafka);
         this.meters = meters;
         this.dialer = new PgDialer(vertx);
+        this.hosts = new PoolHosts(config.hostsFile().orElse(null));
     }
 
     void start(@Observes StartupEvent event) {
@@ -73,12 +76,20 @@ public class PoolsService {
                 new PoolFleet(
                         pool -> config.pools().map(own -> own.contains(pool)).orElse(true),
                         identity -> worker(identity, opened, publisher));
-        ClusterFeed views = new ClusterFeed(opened, pools::accept);
+        ClusterFeed views =
+                new ClusterFeed(
+                        opened,
+                        ClusterHosts.keptBefore(
+                                view -> {
+                                    hosts.accept(view);
+                                    pools.accept(view);
+                                }));
         store = opened;
         events = publisher;
         fleet = pools;
         feed = views;
         views.start();
+        hosts.start(views::loaded);
         registration =
                 new Registration(
                         opened,
@@ -92,7 +103,7 @@ public class PoolsService {
 
     void stop(@Observes ShutdownEvent event) throws Exception {
         for (AutoCloseable part :
-                new @Nullable AutoCloseable[] {registration, feed, fleet, events, store}) {
+                new @Nullable AutoCloseable[] {registration, feed, hosts, fleet, events, store}) {
             if (part != null) {
                 part.close();
             }

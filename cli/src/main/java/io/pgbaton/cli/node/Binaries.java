@@ -1,13 +1,16 @@
 package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.Trouble;
+import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.node.Conninfo;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -260,9 +263,22 @@ final class Binaries {
     }
 
     private static String connection(ClusterSpec spec, ClusterSpec.Node source) {
-        return Conninfo.login(spec, source.name())
+        return Conninfo.at(Conninfo.login(spec, source.name()), addressWithoutDns(source.host()))
                 + " connect_timeout=5 keepalives_idle=10 keepalives_interval=10 keepalives_count=3"
                 + " tcp_user_timeout=60000";
+    }
+
+    /**
+     * Returns a host name's last known address while DNS does not answer for it; otherwise null.
+     */
+    private static @Nullable String addressWithoutDns(String host) {
+        if (ServerAddress.literal(host)) {
+            return null;
+        }
+        List<InetAddress> known = HostResolver.shared().within(host, Duration.ofSeconds(1));
+        return known.isEmpty() || HostResolver.shared().resolves(host)
+                ? null
+                : known.getFirst().getHostAddress();
     }
 
     private String program(String name) {

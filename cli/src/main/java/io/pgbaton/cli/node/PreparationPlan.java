@@ -3,12 +3,14 @@ package io.pgbaton.cli.node;
 import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
+import io.pgbaton.cluster.domain.ReplicationRoutes;
 import io.pgbaton.cluster.domain.SiteRecord;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.connect.dns.ClusterHosts;
 import io.pgbaton.operations.orders.DeclaredNodes;
 import io.pgbaton.operations.orders.RunByPatroni;
 import io.pgbaton.operations.rejoin.Preparation;
@@ -50,6 +52,7 @@ record PreparationPlan(
         ClusterSpec spec = keys.effective(declared);
         RunByPatroni.refuse(spec, "the service patroni, which starts PostgreSQL, and remove this");
         DeclaredNodes.require(spec, name);
+        ClusterHosts.keep(spec, servers);
         Preparation.Known known =
                 new Preparation.Known(
                         keys.value(Key.topology(cluster)),
@@ -64,6 +67,11 @@ record PreparationPlan(
         SitePreparation sites = new SitePreparation(spec, known, keys.value(Key.site(cluster)));
         return new PreparationPlan(
                 spec, known, turn.amend(sites, usual, own), servers, sites.left(name).orElse(null));
+    }
+
+    /** Returns the numeric addresses at which the nodes reach each other. */
+    ReplicationRoutes routes() {
+        return servers == null ? ReplicationRoutes.NONE : servers.identities();
     }
 
     /** Whether there is a primary on record. */

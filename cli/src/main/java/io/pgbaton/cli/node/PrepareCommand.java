@@ -381,10 +381,10 @@ final class PrepareCommand implements Callable<Integer> {
         }
         tell("becomes a standby of " + primary + " in epoch " + epoch);
         if (directory.empty()) {
-            return followEmpty(store, directory, follow, spec);
+            return followEmpty(store, directory, follow, plan);
         }
         if (!plan.sealed(epoch)) {
-            return followUnsealed(store, directory, follow, spec);
+            return followUnsealed(store, directory, follow, plan);
         }
         if (own == null && Files.exists(directory.data().resolve("global/pg_control"))) {
             Binaries binaries = new Binaries(bin);
@@ -422,7 +422,7 @@ final class PrepareCommand implements Callable<Integer> {
             return false;
         }
         Rejoin.How how = replaced.get();
-        List<DataDirectory.Setting> settings = new ArrayList<>(settings(spec, follow));
+        List<DataDirectory.Setting> settings = new ArrayList<>(settings(plan, follow));
         settings.addAll(raised(directory.work()));
         directory.putBack(settings);
         record(
@@ -445,7 +445,8 @@ final class PrepareCommand implements Callable<Integer> {
      * @return false if the node has to follow another epoch by now
      */
     private boolean followEmpty(
-            Store store, DataDirectory directory, Preparation.Follow follow, ClusterSpec spec) {
+            Store store, DataDirectory directory, Preparation.Follow follow, PreparationPlan plan) {
+        ClusterSpec spec = plan.spec();
         ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
         Binaries binaries = new Binaries(bin);
         FirstCopy copy = new FirstCopy(directory.data());
@@ -456,7 +457,7 @@ final class PrepareCommand implements Callable<Integer> {
             copy.discard();
             return false;
         }
-        copy.install(settings(spec, follow));
+        copy.install(settings(plan, follow));
         record(store, new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, null, now(), false));
         tell(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
         return true;
@@ -489,7 +490,8 @@ final class PrepareCommand implements Callable<Integer> {
      * @return false: it is to follow another epoch by now, or may not be recloned
      */
     private boolean followUnsealed(
-            Store store, DataDirectory directory, Preparation.Follow follow, ClusterSpec spec) {
+            Store store, DataDirectory directory, Preparation.Follow follow, PreparationPlan plan) {
+        ClusterSpec spec = plan.spec();
         if (!mayReclone(spec)) {
             String needed = " cannot be sealed without it; --reclone has it copied from there";
             tell("waits: " + follow.primary() + needed);
@@ -501,14 +503,14 @@ final class PrepareCommand implements Callable<Integer> {
             String untouched = "; its data are as they were; run this again";
             throw new Trouble("no base backup of " + source.name() + untouched);
         }
-        Optional<PreparationPlan> plan = still(follow, store, directory);
-        if (plan.isEmpty()) {
+        Optional<PreparationPlan> current = still(follow, store, directory);
+        if (current.isEmpty()) {
             return false;
         }
         directory.exchange();
         OldPrimaryData old = new OldPrimaryData(node, directory.before(), Volumes.NONE, binaries);
-        lost = old.lost(plan.get().known(), follow).orElse(null);
-        directory.putBack(settings(spec, follow));
+        lost = old.lost(current.get().known(), follow).orElse(null);
+        directory.putBack(settings(plan, follow));
         record(store, new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, lost, now(), false));
         tell(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
         tell(
@@ -518,10 +520,11 @@ final class PrepareCommand implements Callable<Integer> {
         return true;
     }
 
-    private List<DataDirectory.Setting> settings(ClusterSpec spec, Preparation.Follow follow) {
+    private List<DataDirectory.Setting> settings(PreparationPlan plan, Preparation.Follow follow) {
         return List.of(
                 new DataDirectory.Setting(
-                        "primary_conninfo", Conninfo.of(spec, node, follow.primary())),
+                        "primary_conninfo",
+                        Conninfo.of(plan.spec(), node, follow.primary(), plan.routes())),
                 new DataDirectory.Setting("primary_slot_name", SlotNames.of(follow.epoch(), node)),
                 new DataDirectory.Setting("synchronous_standby_names", StandbyNames.NONE.value()),
                 new DataDirectory.Setting("default_transaction_read_only", "off"));

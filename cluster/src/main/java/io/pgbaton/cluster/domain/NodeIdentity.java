@@ -32,6 +32,15 @@ public record NodeIdentity(
         return new NodeIdentity(host, port, server, proof, at, other.startedMicros());
     }
 
+    /** Returns whether both servers were reached by the same host, numeric address and port. */
+    boolean isReachedLike(NodeIdentity other) {
+        return host.equals(other.host)
+                && port == other.port
+                && server != null
+                && other.server != null
+                && server.peer().equals(other.server.peer());
+    }
+
     /** Returns whether this server was rejected. */
     public boolean rejects(ServerInstance other) {
         return rejectedMicros != null && rejectedMicros == other.startedMicros();

@@ -1,6 +1,8 @@
 package io.pgbaton.connect.bus;
 
 import io.pgbaton.cluster.access.Brokers;
+import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.connect.dns.HostResolver;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -87,7 +89,18 @@ public final class KafkaSettings {
         return Math.toIntExact(usualMillis * requestMillis(brokers) / REQUEST_MILLIS);
     }
 
+    private static void keepHosts(Brokers brokers) {
+        for (String server : brokers.bootstrap().split(",", -1)) {
+            try {
+                HostResolver.shared().keep(ServerAddress.parse(server).host());
+            } catch (IllegalArgumentException e) {
+                // Kafka's client reports the invalid address.
+            }
+        }
+    }
+
     private static Map<String, Object> common(Brokers brokers) {
+        keepHosts(brokers);
         Map<String, Object> settings = new HashMap<>(brokers.settings());
         // One process's clients are in no group and no transaction, whatever its settings say.
         settings.keySet().removeIf(name -> name.startsWith("group."));

@@ -7,17 +7,16 @@ import io.grpc.NameResolverRegistry;
 import io.grpc.Status;
 import io.grpc.StatusOr;
 import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.connect.dns.HostResolver;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves members' names as the system does, anew at each reconnect. gRPC's own resolver refuses
- * names that hosts do have, such as those with a {@code _}.
+ * Resolves members' names through the {@link HostResolver}, at each reconnect. gRPC's own resolver
+ * refuses names that hosts do have, such as those with a {@code _}.
  */
 final class HostNames extends NameResolverProvider {
 
@@ -32,6 +31,7 @@ final class HostNames extends NameResolverProvider {
 
     /** What a channel to this member is opened by. */
     static String target(Endpoint endpoint) {
+        HostResolver.shared().keep(endpoint.host());
         NameResolverRegistry.getDefaultRegistry().register(ONLY);
         return SCHEME + ":///" + endpoint;
     }
@@ -81,12 +81,14 @@ final class HostNames extends NameResolverProvider {
 
         @Override
         public void refresh() {
-            Thread.startVirtualThread(
-                    () -> {
-                        ResolutionResult found =
-                                ResolutionResult.newBuilder().setAddressesOrError(look()).build();
-                        args.getSynchronizationContext().execute(() -> tell(found));
-                    });
+            var _ =
+                    HostResolver.shared()
+                            .resolve(member.host())
+                            .handleAsync(this::result, Thread::startVirtualThread)
+                            .thenAccept(
+                                    found ->
+                                            args.getSynchronizationContext()
+                                                    .execute(() -> tell(found)));
         }
 
         private void tell(ResolutionResult found) {
@@ -96,17 +98,22 @@ final class HostNames extends NameResolverProvider {
             }
         }
 
-        private StatusOr<List<EquivalentAddressGroup>> look() {
-            try {
-                return StatusOr.fromValue(
-                        Arrays.stream(InetAddress.getAllByName(member.host()))
-                                .map(found -> new InetSocketAddress(found, member.port()))
-                                .map(EquivalentAddressGroup::new)
-                                .toList());
-            } catch (UnknownHostException e) {
-                return StatusOr.fromStatus(
-                        Status.UNAVAILABLE.withDescription(member.host() + " is not known"));
-            }
+        private ResolutionResult result(
+                @Nullable List<InetAddress> addresses, @Nullable Throwable unused) {
+            StatusOr<List<EquivalentAddressGroup>> groups =
+                    addresses == null
+                            ? StatusOr.fromStatus(
+                                    Status.UNAVAILABLE.withDescription(
+                                            member.host() + " is not known"))
+                            : StatusOr.fromValue(
+                                    addresses.stream()
+                                            .map(
+                                                    found ->
+                                                            new InetSocketAddress(
+                                                                    found, member.port()))
+                                            .map(EquivalentAddressGroup::new)
+                                            .toList());
+            return ResolutionResult.newBuilder().setAddressesOrError(groups).build();
         }
 
         @Override

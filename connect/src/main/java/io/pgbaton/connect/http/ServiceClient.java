@@ -3,6 +3,7 @@ package io.pgbaton.connect.http;
 import io.pgbaton.cluster.access.HttpAccess;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.tls.CertificateFlaw;
+import io.pgbaton.connect.dns.HostResolver;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -55,6 +56,7 @@ public final class ServiceClient implements AutoCloseable {
             return CompletableFuture.failedFuture(
                     new ServiceRefusal("is neither host:port nor https://host:port", e));
         }
+        HostResolver.shared().keep(server.host());
         return http.send(server, this::showingToken, timeout)
                 .exceptionally(
                         failure -> {

@@ -1,10 +1,12 @@
 package io.pgbaton.connect.postgres;
 
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.spec.Encryption;
 import io.pgbaton.cluster.spec.Hosts;
 import io.pgbaton.cluster.spec.PasswordFile;
 import io.pgbaton.cluster.spec.UnusablePasswordFile;
+import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
@@ -16,8 +18,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -172,7 +177,7 @@ public final class PgDialer implements NodeDialer {
     @Override
     public void ping(NodeAddress address, Login login, Duration timeout) throws NodeException {
         CompletableFuture<Byte> answer = new CompletableFuture<>();
-        Future<NetSocket> pending = pings.connect(address.port(), address.host());
+        Future<NetSocket> pending = pings.connect(resolve(address, timeout));
         pending.onFailure(answer::completeExceptionally)
                 .onSuccess(
                         socket -> {
@@ -194,6 +199,19 @@ public final class PgDialer implements NodeDialer {
         } finally {
             pending.onSuccess(NetSocket::close);
         }
+    }
+
+    /**
+     * Resolves the host before Vert.x sees it, because Vert.x would do that on an event loop. The
+     * result keeps the name, which TLS verifies.
+     */
+    private static SocketAddress resolve(NodeAddress address, Duration timeout)
+            throws NodeException {
+        InetAddress host =
+                await(address, HostResolver.shared().resolve(address.host()), timeout).getFirst();
+        return ServerAddress.literal(address.host())
+                ? SocketAddress.inetSocketAddress(address.port(), address.host())
+                : SocketAddress.inetSocketAddress(new InetSocketAddress(host, address.port()));
     }
 
     private static <T> T await(NodeAddress address, CompletableFuture<T> answer, Duration timeout)
@@ -225,7 +243,7 @@ public final class PgDialer implements NodeDialer {
         if (login.replication()) {
             properties.put("replication", "database");
         }
-        return new PgConnectOptions()
+        return new ResolvedOptions(resolve(address, timeout))
                 .setHost(address.host())
                 .setPort(address.port())
                 .setUser(login.role().user())
@@ -236,6 +254,20 @@ public final class PgDialer implements NodeDialer {
                 .setConnectTimeout((int) Math.max(1, timeout.toMillis()))
                 .setTcpKeepAlive(true)
                 .setTcpNoDelay(true);
+    }
+
+    /** Options that connect to an address that is already resolved. */
+    private static final class ResolvedOptions extends PgConnectOptions {
+        private final SocketAddress server;
+
+        ResolvedOptions(SocketAddress server) {
+            this.server = server;
+        }
+
+        @Override
+        public SocketAddress getSocketAddress() {
+            return server;
+        }
     }
 
     private static String password(Login login) throws NodeException {

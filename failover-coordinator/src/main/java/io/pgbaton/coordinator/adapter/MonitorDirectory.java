@@ -1,9 +1,11 @@
 package io.pgbaton.coordinator.adapter;
 
+import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.http.ServiceRefusal;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +23,7 @@ public final class MonitorDirectory {
 
     private static final Logger LOG = Logger.getLogger(MonitorDirectory.class);
     private static final Duration VALID_FOR = Duration.ofSeconds(2);
+    private static final Duration RESOLVE_INTERVAL = Duration.ofSeconds(5);
 
     private final Store store;
 
@@ -29,6 +32,7 @@ public final class MonitorDirectory {
 
     private List<Monitor> monitors = List.of();
     private long readAt = System.nanoTime() - VALID_FOR.toNanos();
+    private long resolvedAt = System.nanoTime() - RESOLVE_INTERVAL.toNanos();
 
     /**
      * One monitor.
@@ -61,6 +65,26 @@ public final class MonitorDirectory {
             }
         }
         return monitors;
+    }
+
+    /**
+     * Resolves the monitors' host names in advance, at most every 5 s. A replica that becomes the
+     * decider during a DNS outage needs them.
+     */
+    synchronized void resolveHosts() {
+        if (System.nanoTime() - resolvedAt < RESOLVE_INTERVAL.toNanos()) {
+            return;
+        }
+        resolvedAt = System.nanoTime();
+        for (Monitor monitor : monitors()) {
+            try {
+                HostResolver.shared().keep(ServerAddress.parse(monitor.address()).host());
+            } catch (IllegalArgumentException e) {
+                LOG.debugf(
+                        "invalid monitor address vantage=%s cause=%s",
+                        monitor.vantage(), e.getMessage());
+            }
+        }
     }
 
     /**

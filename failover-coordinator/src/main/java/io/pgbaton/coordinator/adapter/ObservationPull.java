@@ -83,6 +83,7 @@ public final class ObservationPull implements AutoCloseable {
                     }
                 }
             }
+            directory.resolveHosts();
             LockSupport.parkNanos(EVERY.toNanos());
         }
     }

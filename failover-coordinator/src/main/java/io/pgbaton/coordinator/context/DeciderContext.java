@@ -95,6 +95,12 @@ public record DeciderContext(
         EventSink routed = new AlertRouter(alerts, events, clock);
         NodeRestart restart =
                 pods == null || spec.restart() != null ? NodeRestart.by(spec.restart()) : pods;
-        return new RecoveryContext(spec, warm, guard, timing, routed, clock, restart);
+        return new RecoveryContext(spec, warm, guard, timing, routed, clock, restart, this::route);
+    }
+
+    private @Nullable String route(String source, String target) {
+        return view().map(ClusterView::servers)
+                .map(servers -> servers.identities().address(source, target))
+                .orElse(null);
     }
 }

@@ -13,6 +13,7 @@ import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.Engine;
 import io.pgbaton.coordinator.context.NodePods;
 import io.pgbaton.coordinator.identity.IdentityWatch;
+import io.pgbaton.coordinator.identity.RouteWatch;
 import io.pgbaton.coordinator.journal.JournalBook;
 import io.pgbaton.coordinator.kubernetes.PodDoors;
 import io.pgbaton.coordinator.patroni.PatroniEngine;
@@ -52,6 +53,7 @@ final class Term implements Runnable {
     private final WarmDialer warm;
     private final AlertBoard alerts;
     private final IdentityWatch identities;
+    private final RouteWatch routes;
     private volatile boolean ended;
 
     private @Nullable Engine engine;
@@ -72,6 +74,7 @@ final class Term implements Runnable {
                 new AlertBoard(
                         decider.store(), decider.cluster(), fence, decider.events()::publish);
         this.book = new JournalBook(decider.store(), decider.cluster(), fence, guard);
+        this.routes = identities.routes(book.token(), System::nanoTime);
     }
 
     /** It is over: nothing new is begun. */
@@ -96,6 +99,7 @@ final class Term implements Runnable {
                 last.close();
             }
             identities.close();
+            routes.close();
             alerts.close();
             warm.close();
             lease.close();
@@ -149,7 +153,9 @@ final class Term implements Runnable {
         }
         Engine now = engine(view.get().spec());
         keepWarm(now);
-        identities.round(view.get(), decider.recovery(now.spec(), guard, warm, alerts));
+        RecoveryContext context = decider.recovery(now.spec(), guard, warm, alerts);
+        identities.round(view.get(), context);
+        routes.round(view.get(), context);
         Optional<Topology> topology = book.topology();
         if (!introduced) {
             // A predecessor may have died between its seal and the news of it.

@@ -132,7 +132,7 @@ final class IdentityRecords {
                                                     clock.instant()));
                             if (next.system() == null
                                     && node.name().equals(basis.topology().primary())) {
-                                next = new Identities(facts.system(), next.nodes());
+                                next = new Identities(facts.system(), next.nodes(), next.routes());
                             }
                             return List.of(Change.put(key, keys.get(key), next));
                         });
@@ -162,6 +162,37 @@ final class IdentityRecords {
                                             keys.get(key),
                                             stored.with(node, known.rejecting(server))));
                 });
+    }
+
+    /**
+     * Records a route, unless the target's entry has changed since the route was tested.
+     *
+     * @param address null removes the route
+     * @return whether the route was recorded
+     */
+    boolean route(KnownServers basis, String source, String target, @Nullable String address) {
+        boolean written =
+                write(
+                        keys -> {
+                            Identities stored = keys.value(key);
+                            return stored == null
+                                            || restoredSinceLastWrite(keys)
+                                            || !Objects.equals(
+                                                    stored.nodes().get(target),
+                                                    basis.identities().nodes().get(target))
+                                    ? List.of()
+                                    : List.of(
+                                            Change.put(
+                                                    key,
+                                                    keys.get(key),
+                                                    stored.withRoute(source, target, address)));
+                        });
+        if (written) {
+            LOG.infof(
+                    "replication route changed cluster=%s from=%s to=%s hostaddr=%s",
+                    cluster, source, target, address);
+        }
+        return written;
     }
 
     private boolean write(Function<ClusterSnapshot, List<Change<?>>> plan) {

@@ -1,11 +1,15 @@
 package io.pgbaton.coordinator.identity;
 
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.domain.NodeIdentity;
+import io.pgbaton.cluster.domain.ServerFacts;
+import io.pgbaton.cluster.domain.ServerInstance;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
@@ -78,6 +82,11 @@ public final class IdentityWatch implements AutoCloseable {
                 checked::remove);
     }
 
+    /** Returns a watch that records the routes between the identified servers. */
+    public RouteWatch routes(long token, LongSupplier nanos) {
+        return new RouteWatch(records, dialer(), token, nanos);
+    }
+
     /** Starts the checks that are due, and returns at once. */
     public void round(ClusterView view, RecoveryContext context) {
         if (context.spec().engine() != ClusterSpec.Engine.STREAMING || view.topology() == null) {
@@ -127,7 +136,9 @@ public final class IdentityWatch implements AutoCloseable {
         Alert alert = Alert.ofNode(context, name, ALERT);
         switch (result) {
             case IdentityResult.Identified identified -> {
-                if (moved || !known.isRecorded(name, identified.facts())) {
+                if (moved
+                        || !known.isRecorded(name, identified.facts())
+                        || hasNewAddress(known, node, identified.facts())) {
                     records.reconcile();
                     records.record(known, node, identified);
                 } else {
@@ -158,6 +169,16 @@ public final class IdentityWatch implements AutoCloseable {
                 resolve(alert);
             }
         }
+    }
+
+    /** Returns whether the host name no longer resolves to the address that is recorded. */
+    private static boolean hasNewAddress(
+            KnownServers known, ClusterSpec.Node node, ServerFacts facts) {
+        ServerInstance recorded = known.server(node.name());
+        return recorded != null
+                && !recorded.peer().equals(facts.instance().peer())
+                && !ServerAddress.literal(node.host())
+                && !HostResolver.shared().known(node.host()).contains(recorded.peer());
     }
 
     private static String rejected(

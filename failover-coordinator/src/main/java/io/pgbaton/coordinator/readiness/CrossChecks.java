@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.readiness;
 
+import io.pgbaton.cluster.domain.ReplicationRoutes;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.Login;
@@ -43,12 +44,14 @@ final class CrossChecks {
 
     private final ClusterSpec spec;
     private final NodeDialer dialer;
+    private final ReplicationRoutes routes;
     private final RecentUsage usage;
     private final Supplier<List<PoolObserved>> pools;
 
     CrossChecks(RecoveryContext context, LongSupplier nanos, Supplier<List<PoolObserved>> pools) {
         this.spec = context.spec();
         this.dialer = context.dialer();
+        this.routes = context.routes();
         this.usage = new RecentUsage(dialer, spec, nanos);
         this.pools = pools;
     }
@@ -56,7 +59,7 @@ final class CrossChecks {
     /** Has each of these nodes log in at each other one that is, or may become, the primary. */
     ReplicationLogins logins(Set<String> answering, String primary) {
         List<String> nodes = List.copyOf(new TreeSet<>(answering));
-        ReplicationLoginProbe probe = new ReplicationLoginProbe(dialer, spec);
+        ReplicationLoginProbe probe = new ReplicationLoginProbe(dialer, spec, routes);
         return new ReplicationLogins(
                 nodes.stream()
                         .gather(

@@ -43,7 +43,7 @@ public final class SealDiagnosis {
      */
     public SealDiagnosis(RecoveryContext context, LongSupplier nanos) {
         this.spec = context.spec();
-        this.probe = new ReplicationLoginProbe(context.dialer(), spec);
+        this.probe = new ReplicationLoginProbe(context.dialer(), spec, context.routes());
         this.since = new Since(nanos);
     }
 

@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.recovery;
 
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.ReplicationRoutes;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
@@ -21,7 +22,18 @@ import java.util.function.BooleanSupplier;
  * @param guard asked before every statement that changes a node
  */
 public record NodeAccess(
-        NodeDialer dialer, ClusterSpec spec, Promise promise, StepGuard guard, Timing timing) {
+        NodeDialer dialer,
+        ClusterSpec spec,
+        Promise promise,
+        StepGuard guard,
+        Timing timing,
+        ReplicationRoutes routes) {
+
+    /** Creates an access in which standbys resolve host names themselves. */
+    public NodeAccess(
+            NodeDialer dialer, ClusterSpec spec, Promise promise, StepGuard guard, Timing timing) {
+        this(dialer, spec, promise, guard, timing, ReplicationRoutes.NONE);
+    }
 
     /** This access, but for steps that stop as soon as nobody wants them any more. */
     NodeAccess whileWanted(BooleanSupplier wanted) {
@@ -32,7 +44,7 @@ public record NodeAccess(
                     }
                     guard.check(step);
                 };
-        return new NodeAccess(dialer, spec, promise, both, timing);
+        return new NodeAccess(dialer, spec, promise, both, timing, routes);
     }
 
     /** Thrown in the middle of steps that are not wanted any more. */

@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.recovery;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.ReplicationRoutes;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.NodeDialer;
@@ -32,7 +33,20 @@ public record RecoveryContext(
         Timing timing,
         EventSink events,
         Clock clock,
-        NodeRestart restart) {
+        NodeRestart restart,
+        ReplicationRoutes routes) {
+
+    /** Creates a context in which standbys resolve host names themselves. */
+    public RecoveryContext(
+            ClusterSpec spec,
+            NodeDialer dialer,
+            StepGuard guard,
+            Timing timing,
+            EventSink events,
+            Clock clock,
+            NodeRestart restart) {
+        this(spec, dialer, guard, timing, events, clock, restart, ReplicationRoutes.NONE);
+    }
 
     /** With the cluster file's own way to restart a node. */
     public RecoveryContext(
@@ -50,12 +64,12 @@ public record RecoveryContext(
      * that are kept for a recovery, and finds out whether new ones are let in.
      */
     public RecoveryContext dialling(NodeDialer other) {
-        return new RecoveryContext(spec, other, guard, timing, events, clock, restart);
+        return new RecoveryContext(spec, other, guard, timing, events, clock, restart, routes);
     }
 
     /** How the nodes are reached in the name of this promise. */
     public NodeAccess access(Promise promise) {
-        return new NodeAccess(dialer, spec, promise, guard, timing);
+        return new NodeAccess(dialer, spec, promise, guard, timing, routes);
     }
 
     List<String> nodes() {

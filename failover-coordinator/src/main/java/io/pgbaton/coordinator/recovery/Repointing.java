@@ -106,6 +106,6 @@ final class Repointing {
     }
 
     private String conninfo(String node, String primary) {
-        return Conninfo.of(access.spec(), node, primary);
+        return Conninfo.of(access.spec(), node, primary, access.routes());
     }
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.upkeep;
 
+import io.pgbaton.cluster.domain.ReplicationRoutes;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.Login;
@@ -67,9 +68,11 @@ final class NextStartReader {
                     "test_decoding");
 
     private final NodeDialer dialer;
+    private final ReplicationRoutes routes;
     private final ClusterSpec spec;
 
-    NextStartReader(NodeDialer dialer, ClusterSpec spec) {
+    NextStartReader(NodeDialer dialer, ClusterSpec spec, ReplicationRoutes routes) {
+        this.routes = routes;
         this.dialer = dialer;
         this.spec = spec;
     }
@@ -97,7 +100,7 @@ final class NextStartReader {
                         new FitnessReader(PATIENCE).read(dialer, spec, node).settings().flaws());
         if (!node.name().equals(primary)) {
             // Its stream may have outlived the password that it started with.
-            new ReplicationLoginProbe(dialer, spec)
+            new ReplicationLoginProbe(dialer, spec, routes)
                     .from(node.name(), List.of(primary)).stream()
                             .filter(attempt -> attempt.result() == LoginAttempt.Result.FAILED)
                             .forEach(

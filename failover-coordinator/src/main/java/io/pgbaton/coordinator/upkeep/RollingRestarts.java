@@ -58,7 +58,7 @@ public final class RollingRestarts {
                 context,
                 book,
                 () ->
-                        new NextStartReader(context.dialer(), context.spec())
+                        new NextStartReader(context.dialer(), context.spec(), context.routes())
                                 .readAll(book.topology().orElseThrow().primary()));
     }
 

@@ -137,6 +137,7 @@ public final class Grants {
         return Stream.of(
                         "pg_ident_file_mappings",
                         "test_replication_login",
+                        "locate_server",
                         "library_files",
                         "unusable_files")
                 .anyMatch(grant.statement()::contains);

@@ -1,5 +1,6 @@
 package io.pgbaton.operations.readiness;
 
+import io.pgbaton.cluster.domain.ReplicationRoutes;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.Conninfo;
 import io.pgbaton.connect.node.ControlSession;
@@ -15,9 +16,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a node log in at others as a standby would, with its own password file, certificates, name
- * resolution and route (docs/decisions/0111). The connection is a separate one, so a stream that is
- * running is not touched.
+ * Has a node log in at others as a standby would, with its own password file, certificates and
+ * route (docs/decisions/0111). The connection is a separate one, so a stream that is running is not
+ * touched.
  */
 public final class ReplicationLoginProbe {
 
@@ -37,8 +38,10 @@ public final class ReplicationLoginProbe {
 
     private final NodeDialer dialer;
     private final ClusterSpec spec;
+    private final ReplicationRoutes routes;
 
-    public ReplicationLoginProbe(NodeDialer dialer, ClusterSpec spec) {
+    public ReplicationLoginProbe(NodeDialer dialer, ClusterSpec spec, ReplicationRoutes routes) {
+        this.routes = routes;
         this.dialer = dialer;
         this.spec = spec;
     }
@@ -67,7 +70,7 @@ public final class ReplicationLoginProbe {
 
     private LoginAttempt attempt(Session session, String source, String target)
             throws NodeException {
-        String conninfo = Conninfo.login(spec, target);
+        String conninfo = Conninfo.at(Conninfo.login(spec, target), routes.address(source, target));
         String error = error(session, conninfo + STREAM);
         if (error != null) {
             return new LoginAttempt(source, target, Result.FAILED, error);

@@ -76,7 +76,7 @@ class GrantsTest {
                 .noneMatch(
                         s ->
                                 s.matches(
-                                        ".*(unusable_files|pg_ident|test_replication_login|library_files).*"));
+                                        ".*(unusable_files|pg_ident|test_replication_login|locate_server|library_files).*"));
     }
 
     @Test

@@ -1,0 +1,41 @@
+package io.pgbaton.connect.dns;
+
+import io.pgbaton.cluster.domain.ServerInstance;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.ClusterView;
+import io.pgbaton.cluster.store.KnownServers;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves a cluster's host names in advance, so that their first use needs no DNS answer. */
+public final class ClusterHosts {
+    private ClusterHosts() {}
+
+    /** Returns a listener that keeps the hosts of each view, and then passes the view on. */
+    public static Consumer<ClusterView> keptBefore(Consumer<ClusterView> listener) {
+        return view -> {
+            ClusterSpec spec = view.spec();
+            if (spec != null) {
+                keep(spec, view.servers());
+            }
+            listener.accept(view);
+        };
+    }
+
+    /**
+     * Keeps the hosts of all nodes and pools. A node's fallback is the address at which its server
+     * was identified.
+     */
+    public static void keep(ClusterSpec spec, @Nullable KnownServers servers) {
+        HostResolver resolver = HostResolver.shared();
+        for (ClusterSpec.Node node : spec.allNodes()) {
+            ServerInstance server = servers == null ? null : servers.server(node.name());
+            if (server == null) {
+                resolver.keep(node.host());
+            } else {
+                resolver.keep(node.host(), server.peer());
+            }
+        }
+        spec.pools().forEach(pool -> resolver.keep(pool.host()));
+    }
+}

@@ -1,0 +1,5 @@
+/** Host name resolution that keeps working while DNS is slow or down (docs/dns.md). */
+@NullMarked
+package io.pgbaton.connect.dns;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,177 @@
+package io.pgbaton.coordinator.identity;
+
+import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.ServerInstance;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.ClusterView;
+import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.connect.dns.HostResolver;
+import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.context.Chores;
+import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.recovery.HostaddrUpdate;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records for each pair of nodes the numeric address at which one reaches the other, and keeps the
+ * standbys' {@code hostaddr} equal to it (docs/dns.md). Nodes that are declared by IP address need
+ * no route. The tests run on their own threads.
+ */
+public final class RouteWatch implements AutoCloseable {
+    private static final Logger LOG = Logger.getLogger(RouteWatch.class);
+    private static final Duration ROUTINE = Duration.ofSeconds(30);
+    private static final Duration FIRST_RETRY = Duration.ofMillis(500);
+    private static final Duration MINIMUM_GAP = Duration.ofMillis(100);
+
+    private final IdentityRecords records;
+    private final NodeDialer dialer;
+    private final long token;
+    private final Since since;
+    private final Chores chores = new Chores();
+    private final HostaddrUpdate update = new HostaddrUpdate();
+    private final Map<Pair, Basis> attempted = new ConcurrentHashMap<>();
+    private final Map<Pair, Basis> confirmed = new ConcurrentHashMap<>();
+    private final Map<Pair, Duration> retries = new ConcurrentHashMap<>();
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+    private record Pair(String source, String target) {}
+
+    /** What a route depends on; a change causes a new test. */
+    private record Basis(
+            ServerInstance source, ServerInstance target, String host, Set<String> resolved) {}
+
+    /**
+     * @param dialer for identified servers only
+     * @param token the decider's
+     * @param nanos a monotonic clock
+     */
+    RouteWatch(IdentityRecords records, NodeDialer dialer, long token, LongSupplier nanos) {
+        this.records = records;
+        this.dialer = dialer;
+        this.token = token;
+        this.since = new Since(nanos);
+    }
+
+    /** Starts the tests that are due, and returns at once. */
+    public void round(ClusterView view, RecoveryContext context) {
+        KnownServers known = view.servers();
+        if (known == null) {
+            return;
+        }
+        List<ClusterSpec.Node> nodes = context.spec().allNodes();
+        for (ClusterSpec.Node target : nodes) {
+            if (ServerAddress.literal(target.host())) {
+                continue;
+            }
+            for (ClusterSpec.Node source : nodes) {
+                Pair pair = new Pair(source.name(), target.name());
+                Basis basis = basis(known, pair, target.host());
+                if (basis != null && (!basis.equals(attempted.get(pair)) || since.isDue(pair))) {
+                    chores.later(
+                            "route " + pair,
+                            MINIMUM_GAP,
+                            () -> check(view, known, pair, basis, context));
+                }
+            }
+        }
+    }
+
+    private static @Nullable Basis basis(KnownServers known, Pair pair, String host) {
+        ServerInstance source = known.server(pair.source());
+        ServerInstance target = known.server(pair.target());
+        if (source == null || target == null || pair.source().equals(pair.target())) {
+            return null;
+        }
+        return new Basis(source, target, host, Set.copyOf(HostResolver.shared().known(host)));
+    }
+
+    private void check(
+            ClusterView view, KnownServers known, Pair pair, Basis basis, RecoveryContext context) {
+        if (!basis.equals(attempted.put(pair, basis))) {
+            retries.remove(pair);
+        }
+        since.postpone(
+                pair,
+                retries.merge(
+                        pair,
+                        FIRST_RETRY,
+                        (last, _) -> Collections.min(List.of(last.multipliedBy(2), ROUTINE))));
+        try {
+            String current = known.identities().address(pair.source(), pair.target());
+            String route = route(pair, basis, current, context.spec());
+            boolean recorded =
+                    Objects.equals(route, current)
+                            || records.route(known, pair.source(), pair.target(), route);
+            if (recorded && apply(view, known.topology(), pair, route, context) && route != null) {
+                retries.remove(pair);
+                since.postpone(pair, ROUTINE);
+            }
+        } catch (NodeException e) {
+            if (e.kind() == NodeException.Kind.SQL) {
+                warnOnce(context.spec(), pair, e);
+            }
+        }
+    }
+
+    /** Returns false if the source node may still have to change its hostaddr. */
+    private boolean apply(
+            ClusterView view,
+            Topology topology,
+            Pair pair,
+            @Nullable String route,
+            RecoveryContext context)
+            throws NodeException {
+        if (view.unsettled()) {
+            return false;
+        }
+        return !pair.target().equals(topology.primary())
+                || update.apply(
+                        context.dialling(dialer).access(new Promise(topology.epoch(), token)),
+                        pair.source(),
+                        topology,
+                        route);
+    }
+
+    private @Nullable String route(
+            Pair pair, Basis basis, @Nullable String current, ClusterSpec spec)
+            throws NodeException {
+        RouteChoice choice =
+                new RouteChoice(
+                        basis.target(), new RouteProbe(dialer, spec, pair.source(), pair.target()));
+        if (current != null && basis.equals(confirmed.get(pair)) && choice.reaches(current)) {
+            return current;
+        }
+        boolean byName = HostResolver.shared().resolves(basis.host());
+        String route = choice.choose(current, basis.resolved().stream().sorted().toList(), byName);
+        if (byName) {
+            confirmed.put(pair, basis);
+        }
+        return route;
+    }
+
+    private void warnOnce(ClusterSpec spec, Pair pair, NodeException cause) {
+        if (warned.add(pair.source())) {
+            LOG.warnf(
+                    "standby depends on DNS, because its routes cannot be tested; run the current grants.sql cluster=%s node=%s cause=%s",
+                    spec.name(), pair.source(), cause.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        chores.close();
+    }
+}
