@@ -18,6 +18,8 @@ import io.pgbaton.lab.server.ArchiveRepository;
 import io.pgbaton.lab.server.Certificates;
 import io.pgbaton.lab.server.ClientAccess;
 import io.pgbaton.lab.server.CommandJvm;
+import io.pgbaton.lab.server.DnsServer;
+import io.pgbaton.lab.server.LabNames;
 import io.pgbaton.lab.server.PgBouncerServer;
 import io.pgbaton.lab.server.PgpoolServer;
 import io.pgbaton.lab.server.PostgresPrograms;
@@ -32,10 +34,13 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The real thing on one machine: servers on hosts that can be killed, frozen, cut off and started
@@ -57,6 +62,7 @@ public final class Lab implements AutoCloseable {
     private final Firewall firewall;
     private final ServerProcess processes;
     private final Thread onExit = new Thread(() -> destroy(false), "lab-exit");
+    private @Nullable DnsServer dns;
 
     private Lab(LabPlan plan, RunFolder run, boolean ownNetwork, Consumer<String> progress) {
         this.progress = progress;
@@ -90,6 +96,10 @@ public final class Lab implements AutoCloseable {
             new ArchiveRepository(run).createForWalG();
         }
         Lab lab = new Lab(plan, run, ownNetwork, progress);
+        lab.names().createPoolHosts();
+        if (plan.has(LabPlan.Extra.NAMES)) {
+            lab.names().assign(lab.hostsByAddress());
+        }
         if (plan.has(LabPlan.Extra.TLS)) {
             lab.certificates().create(plan.has(LabPlan.Extra.TLS_TO_NODES));
             lab.renewCertificates();
@@ -97,6 +107,9 @@ public final class Lab implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(lab.onExit);
         try {
             lab.firewall.healAll();
+            if (plan.has(LabPlan.Extra.NAMES)) {
+                lab.dns = DnsServer.start(run, lab.hostsByAddress());
+            }
             lab.putApart();
             KernelWorkers.goFirst();
             lab.restartScript().write(lab.processes);
@@ -106,6 +119,27 @@ public final class Lab implements AutoCloseable {
             lab.close();
             throw e;
         }
+    }
+
+    private Map<String, String> hostsByAddress() {
+        Map<String, String> byAddress = new LinkedHashMap<>();
+        hosts().forEach(
+                        host ->
+                                hosts.addresses(host)
+                                        .forEach(address -> byAddress.put(address, host)));
+        return byAddress;
+    }
+
+    /** Returns the names of the hosts. */
+    public LabNames names() {
+        return new LabNames(run);
+    }
+
+    /**
+     * Returns the name servers of a lab that this process started with {@link LabBuilder#names}.
+     */
+    public DnsServer dns() {
+        return Objects.requireNonNull(dns, "this lab has no name servers");
     }
 
     private void putApart() {
@@ -350,7 +384,8 @@ public final class Lab implements AutoCloseable {
 
     /** What restarts a node's server and makes an old primary a standby on the way. */
     public RestartScript restartScript() {
-        return new RestartScript(run, checkout(), etcdEndpoints(), servers.etcdOfNodes());
+        return new RestartScript(
+                run, checkout(), names().in(etcdEndpoints()), servers.etcdOfNodes());
     }
 
     /**
@@ -364,10 +399,17 @@ public final class Lab implements AutoCloseable {
 
     /** Gives each host a new certificate in the place of the one that it has. */
     public void renewCertificates() {
-        hosts().forEach(
-                        host ->
-                                certificates()
-                                        .issue(host, hosts.addresses(host), Certificates.LIFE));
+        hosts().forEach(host -> certificates().issue(host, certified(host), Certificates.LIFE));
+    }
+
+    /** With names, a node's certificate has no IP address, as is usual. */
+    private Set<String> certified(String host) {
+        Set<String> names = new TreeSet<>();
+        hosts.addresses(host).forEach(address -> names.add(names().in(address)));
+        if (plan.colocated() || !plan.nodeNames().contains(host)) {
+            names.addAll(hosts.addresses(host));
+        }
+        return names;
     }
 
     /** The certificates of its hosts, where it was asked for with TLS. */
@@ -441,6 +483,10 @@ public final class Lab implements AutoCloseable {
         cgroups.destroy();
         if (!cgroups.anyPopulated()) {
             KernelWorkers.asUsual();
+        }
+        if (dns != null) {
+            dns.close();
+            dns = null;
         }
         AotCache.tidy(run);
         firewall.healAll();

@@ -127,6 +127,11 @@ public final class LabBuilder {
         return this;
     }
 
+    /** Declares all servers by host name; {@link Lab#dns} controls the name servers. */
+    public LabBuilder names() {
+        return with(LabPlan.Extra.NAMES);
+    }
+
     /** The nodes run the newest PostgreSQL that there is here. */
     public LabBuilder newestPostgres() {
         return PostgresPrograms.nextIsThere() ? with(LabPlan.Extra.POSTGRES_18) : this;

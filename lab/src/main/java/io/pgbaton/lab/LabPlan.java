@@ -58,6 +58,8 @@ public record LabPlan(
         TLS,
         /** With {@link #TLS}: neither do PostgreSQL and PgBouncer. */
         TLS_TO_NODES,
+        /** Nodes, pools, monitors, etcd and Kafka are declared by name, and the lab runs DNS. */
+        NAMES,
         /** The hosts are at two sites, as {@link Site} tells; each has its etcd and its pool. */
         TWO_SITES
     }

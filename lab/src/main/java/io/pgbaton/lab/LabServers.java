@@ -4,6 +4,7 @@ import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.ArchiveRepository;
 import io.pgbaton.lab.server.EtcdServer;
 import io.pgbaton.lab.server.KafkaBroker;
+import io.pgbaton.lab.server.LabNames;
 import io.pgbaton.lab.server.PgBackRestServer;
 import io.pgbaton.lab.server.PgBouncerServer;
 import io.pgbaton.lab.server.PgbatonService;
@@ -209,6 +210,16 @@ final class LabServers {
                         : etcdEndpoints());
         if (twoSites() && kind == ServiceKind.HEALTH_MONITOR) {
             settings.put("pgbaton.vantage", Site.VANTAGE);
+        }
+        LabNames names = new LabNames(run);
+        settings.replaceAll((_, value) -> names.in(value));
+        if (kind == ServiceKind.POOL_CONFIGURATOR) {
+            settings.put("pgbaton.hosts-file", names.poolHosts().toString());
+        }
+        if (kind == ServiceKind.HEALTH_MONITOR && names.assigned()) {
+            settings.put(
+                    "pgbaton.advertised-address",
+                    LabNames.of(kind.serverName(instance)) + ":" + kind.port());
         }
         return settings;
     }

@@ -97,7 +97,10 @@ public final class LabAdoption {
         List<String> command = new ArrayList<>(List.of("nice", "-n", "-10", "env"));
         environment.forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(lab.command().words());
-        command.addAll(List.of("--etcd=" + lab.etcdEndpoints(), "--kafka=" + lab.kafkaBootstrap()));
+        command.addAll(
+                List.of(
+                        "--etcd=" + lab.names().in(lab.etcdEndpoints()),
+                        "--kafka=" + lab.names().in(lab.kafkaBootstrap())));
         command.addAll(List.of(arguments));
         return Commands.run(command.toArray(String[]::new));
     }

@@ -27,7 +27,7 @@ public final class LabClusterFile {
      */
     public static Path write(Lab lab, String blockAfter) {
         Path file = lab.run().folder().resolve("cluster.yaml");
-        RunFolder.writeAtomically(file, text(lab, blockAfter));
+        RunFolder.writeAtomically(file, lab.names().in(text(lab, blockAfter)));
         return file;
     }
 

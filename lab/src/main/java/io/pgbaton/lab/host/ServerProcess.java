@@ -27,16 +27,6 @@ public final class ServerProcess {
     private static final String PATH =
             "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    private static final List<String> OWN_TMP =
-            List.of(
-                    "unshare",
-                    "--mount",
-                    "--propagation=unchanged",
-                    "sh",
-                    "-c",
-                    "mount -t tmpfs none /tmp && exec \"$@\"",
-                    "-");
-
     private final RunCgroups cgroups;
     private final Path pids;
 
@@ -57,8 +47,17 @@ public final class ServerProcess {
         command.addAll(List.of("sh", "-c", SUPERVISE, "-"));
         command.addAll(places(name, host));
         command.addAll(launch.priority().words());
-        if (launch.ownTmp()) {
-            command.addAll(OWN_TMP);
+        for (List<String> mount : launch.mounts()) {
+            String script = "mount '%s' && exec \"$@\"".formatted(String.join("' '", mount));
+            command.addAll(
+                    List.of(
+                            "unshare",
+                            "--mount",
+                            "--propagation=unchanged",
+                            "sh",
+                            "-c",
+                            script,
+                            "-"));
         }
         if (!launch.user().equals("root")) {
             command.addAll(

@@ -69,9 +69,7 @@ public record CommandJvm(Path checkout, RunFolder run) {
         Path target = target();
         List<String> words = new ArrayList<>();
         new ClientAccess(run).command().forEach((name, value) -> words.add(name + "=" + value));
-        if (!words.isEmpty()) {
-            words.addFirst("env");
-        }
+        words.addAll(0, List.of("env", "XDG_CACHE_HOME=" + new LabNames(run).cache("command")));
         words.addAll(
                 List.of(
                         "java",

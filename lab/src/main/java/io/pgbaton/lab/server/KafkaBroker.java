@@ -174,7 +174,7 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
         node.id=1
         controller.quorum.voters=1@%1$s:%3$d
         listeners=BROKER://%1$s:%2$d,CONTROLLER://%1$s:%3$d
-        advertised.listeners=BROKER://%1$s:%2$d
+        advertised.listeners=BROKER://%5$s:%2$d
         listener.security.protocol.map=BROKER:PLAINTEXT,CONTROLLER:PLAINTEXT
         inter.broker.listener.name=BROKER
         controller.listener.names=CONTROLLER
@@ -197,6 +197,6 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
         controller.quorum.fetch.timeout.ms=1000
         controller.quorum.election.backoff.max.ms=200
         """
-                .formatted(address, PORT, PORT + 1, data);
+                .formatted(address, PORT, PORT + 1, data, new LabNames(run).in(address));
     }
 }

@@ -56,7 +56,9 @@ public record PgBouncerServer(
         RunFolder.writeAtomically(
                 fragment(),
                 "orders = host=%s port=%d dbname=orders\n"
-                        .formatted(upstream.getHostString(), upstream.getPort()));
+                        .formatted(
+                                new LabNames(run).in(upstream.getHostString()),
+                                upstream.getPort()));
         RunFolder.writeAtomically(configuration(), settings());
         Secrets.writePrivately(
                 folder.resolve("users"),
@@ -68,6 +70,7 @@ public record PgBouncerServer(
     @Override
     public Launch launch() {
         return Launch.asPostgres(List.of("pgbouncer", configuration().toString()))
+                .withHostsFile(new LabNames(run).poolHosts())
                 .with(Priority.AWAITED);
     }
 

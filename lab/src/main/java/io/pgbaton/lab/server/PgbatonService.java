@@ -83,8 +83,9 @@ public record PgbatonService(
         if (executable.isEmpty()) {
             command.addAll(List.of("-jar", jar().toString()));
         }
-        return new Launch(
-                command, "root", new ClientAccess(run).service(host()), kind.priority(), false);
+        Map<String, String> environment = new TreeMap<>(new ClientAccess(run).service(host()));
+        environment.put("XDG_CACHE_HOME", new LabNames(run).cache(name()).toString());
+        return new Launch(command, "root", environment, kind.priority(), List.of());
     }
 
     /**

@@ -60,7 +60,12 @@ public record PgpoolServer(
                 folder().resolve("work").toString());
         PgpoolFiles settings = new PgpoolFiles(folder(), secrets);
         RunFolder.writeAtomically(
-                file("pgpool.conf"), settings.configuration(address, PORT, PCP_PORT, nodes));
+                file("pgpool.conf"),
+                settings.configuration(
+                        address,
+                        PORT,
+                        PCP_PORT,
+                        nodes.stream().map(new LabNames(run)::in).toList()));
         RunFolder.writeAtomically(file("pool_hba.conf"), settings.access());
         Secrets.writePrivately(file("pcp.conf"), settings.administrators(), true);
         Secrets.writePrivately(file("pool_passwd"), settings.passwords(), true);
@@ -79,6 +84,7 @@ public record PgpoolServer(
                                 file("pcp.conf").toString(),
                                 "-a",
                                 file("pool_hba.conf").toString()))
+                .withHostsFile(new LabNames(run).poolHosts())
                 .with(Priority.DECIDED_ON);
     }
 

@@ -75,7 +75,8 @@ public record PostgresServer(
             // Where pg_basebackup -R puts it, so that ALTER SYSTEM replaces it.
             write(
                     "postgresql.auto.conf",
-                    PostgresSettings.primaryConnection(name, upstream.get(), secrets.passFile()));
+                    PostgresSettings.primaryConnection(
+                            name, new LabNames(run).in(upstream.get()), secrets.passFile()));
         }
         Commands.run("chown", "-R", "postgres:postgres", folder.toString());
     }

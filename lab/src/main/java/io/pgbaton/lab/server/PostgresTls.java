@@ -73,7 +73,9 @@ public record PostgresTls(RunFolder run) {
     /** Tells the JDBC driver. */
     void set(Properties properties) {
         if (demanded()) {
-            properties.setProperty("sslmode", "verify-full");
+            // The lab's own clients connect by address, which a node's certificate then lacks.
+            properties.setProperty(
+                    "sslmode", new LabNames(run).assigned() ? "verify-ca" : "verify-full");
             properties.setProperty("sslrootcert", certificates().authority().toString());
         }
     }

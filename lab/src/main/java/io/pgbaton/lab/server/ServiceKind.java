@@ -42,7 +42,7 @@ public enum ServiceKind {
         return network + index;
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 

@@ -84,6 +84,7 @@ class ChangedAddressIT {
 
             // When
             hosts.resolve(name, StagingCopy.ADDRESS);
+            Files.writeString(lab.names().poolHosts(), StagingCopy.ADDRESS + " " + name + "\n");
             lab.kill("pgbouncer1");
             lab.start("pgbouncer1");
             String alert = addresses.awaitAlert(AddressLab.UNIDENTIFIED, primary);

@@ -1,0 +1,227 @@
+package io.pgbaton.lab.dns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.lab.AdoptedLab;
+import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.LabPlan.Extra;
+import io.pgbaton.lab.cluster.LabAdoption;
+import io.pgbaton.lab.cluster.LabClusterFile;
+import io.pgbaton.lab.drill.Health;
+import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.Commands;
+import io.pgbaton.lab.load.LoadClient;
+import io.pgbaton.lab.server.DnsServer.Mode;
+import io.pgbaton.lab.server.LabNames;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Every server is declared by name, and every connection verifies that name by TLS. The nodes'
+ * certificates contain no IP address.
+ */
+@Tag("long-dns")
+class DnsOutageIT {
+    private static final String MOVED = "127.0.0.18";
+
+    @RegisterExtension
+    static final AdoptedLab CLUSTER =
+            new AdoptedLab(
+                    builder ->
+                            builder.names()
+                                    .with(Extra.TLS)
+                                    .with(Extra.TLS_TO_NODES)
+                                    .coordinators(2)
+                                    .configurators(1));
+
+    private final NamedCluster named = new NamedCluster(CLUSTER);
+
+    @BeforeEach
+    void awaitRoutes() {
+        named.awaitRoutes();
+    }
+
+    @AfterEach
+    void restoreDns() {
+        Lab lab = CLUSTER.lab();
+        lab.nodes().forEach(node -> lab.dns().resolve(node.name(), node.address()));
+        lab.dns().set(Mode.ANSWERING);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ANSWERING")
+    void shouldFailOverFromAPoweredOffPrimary(Mode outage) {
+        // Given
+        Lab lab = CLUSTER.lab();
+        String old = CLUSTER.topology().primary();
+        try (LoadClient load = CLUSTER.load()) {
+            CLUSTER.awaitWrites(load);
+            lab.dns().set(outage);
+
+            // When
+            lab.cut(old);
+            lab.kill(old);
+            named.awaitPrimaryOtherThan(old);
+
+            // Then
+            CLUSTER.assertWritesGoOn(load, CLUSTER.topology().primary());
+        }
+        assertThat(logsOf("coordinator", "configurator", "monitor"))
+                .doesNotContain("has been blocked for");
+        restoreDns();
+        lab.heal(old);
+        lab.restart(old);
+    }
+
+    @Test
+    void shouldSwitchOverAndRejoinTheOldPrimaryWhileDnsIsSilent() {
+        // Given
+        Lab lab = CLUSTER.lab();
+        String old = CLUSTER.topology().primary();
+        LabAdoption.cli(lab, "status");
+        try (LoadClient load = CLUSTER.load()) {
+            CLUSTER.awaitWrites(load);
+            lab.dns().set(Mode.SILENT);
+
+            // When
+            LabAdoption.cli(lab, "switchover");
+
+            // Then
+            assertThat(CLUSTER.topology().primary()).isNotEqualTo(old);
+            Health.await(lab);
+            CLUSTER.assertWritesGoOn(load, CLUSTER.topology().primary());
+            assertThat(load.report(System.nanoTime()).failedStatements()).isZero();
+        }
+    }
+
+    @Test
+    void shouldFailOverByServicesAndAPoolThatStartedWhileDnsWasSilent() {
+        // Given
+        Lab lab = CLUSTER.lab();
+        String old = CLUSTER.topology().primary();
+        List<String> restarted =
+                List.of(
+                        "monitor-a",
+                        "monitor-b",
+                        "coordinator-1",
+                        "coordinator-2",
+                        "configurator-1",
+                        "pgbouncer1");
+        lab.dns().set(Mode.SILENT);
+        restarted.forEach(lab::kill);
+        restarted.parallelStream().forEach(lab::start);
+        Health.await(lab);
+        try (LoadClient load = CLUSTER.load()) {
+            CLUSTER.awaitWrites(load);
+
+            // When
+            lab.kill(old);
+            named.awaitPrimaryOtherThan(old);
+
+            // Then
+            CLUSTER.assertWritesGoOn(load, CLUSTER.topology().primary());
+        }
+        lab.restart(old);
+        Health.await(lab);
+    }
+
+    @Test
+    void shouldFailOverWhenTheDeciderEtcdAndKafkaMustReconnectWhileDnsIsSilent() {
+        // Given
+        Lab lab = CLUSTER.lab();
+        String old = CLUSTER.topology().primary();
+        String decider = CLUSTER.etcd().get(Key.decider(LabClusterFile.CLUSTER)).orElseThrow().id();
+        try (LoadClient load = CLUSTER.load()) {
+            CLUSTER.awaitWrites(load);
+            lab.dns().set(Mode.SILENT);
+            List<String> restarted = List.of("etcd1", "etcd2", "etcd3", "kafka1");
+            restarted.forEach(lab::kill);
+            restarted.parallelStream().forEach(lab::start);
+
+            // When
+            lab.kill(decider);
+            lab.kill(old);
+            named.awaitPrimaryOtherThan(old);
+
+            // Then
+            CLUSTER.assertWritesGoOn(load, CLUSTER.topology().primary());
+        }
+        Await.until(
+                "the event of the failover",
+                NamedCluster.SOON,
+                () ->
+                        LabAdoption.cli(lab, "events", "--json")
+                                .contains("\"epoch\":" + CLUSTER.topology().epoch() + ","));
+        restoreDns();
+        lab.start(decider);
+        lab.restart(old);
+    }
+
+    @Test
+    void shouldFollowANewAddressOnlyAfterItsServerIsIdentified() {
+        // Given: a standby that has restarted at a new address
+        Lab lab = CLUSTER.lab();
+        String node = CLUSTER.topology().rule().voters().first();
+        String home = lab.node(node).address();
+        lab.stop(node);
+        Commands.runAsPostgres(
+                "listen_addresses = '%s,%s'\n".formatted(home, MOVED),
+                List.of(
+                        "tee",
+                        "-a",
+                        lab.run().of(node).resolve("data/postgresql.conf").toString()));
+        lab.dns().resolve(node, MOVED);
+        lab.restart(node);
+        Health.await(lab);
+        named.awaitRoutesTo(node, MOVED);
+        try (LoadClient load = CLUSTER.load()) {
+            // When: it becomes the primary
+            lab.dns().set(Mode.SILENT);
+            LabAdoption.cli(lab, "switchover", "--to", node);
+
+            // Then
+            Health.await(lab);
+            named.awaitFollowedAt(node, MOVED);
+
+            // When: its name resolves to another server
+            lab.dns().resolve(node, lab.node(CLUSTER.topology().rule().voters().first()).address());
+            lab.dns().set(Mode.ANSWERING);
+            Await.until(
+                    "the alert",
+                    NamedCluster.SOON,
+                    () -> LabAdoption.cli(lab, "events", "--json").contains("unidentified-server"));
+
+            // Then
+            assertThat(named.poolHosts()).contains(MOVED + " " + LabNames.of(node));
+            assertThat(CLUSTER.topology().rule().voters())
+                    .allMatch(standby -> named.streamsFrom(standby, MOVED));
+
+            // When: its name resolves to another address of the running server
+            lab.dns().resolve(node, home);
+
+            // Then
+            named.awaitFollowedAt(node, home);
+            CLUSTER.assertWritesGoOn(load, node);
+            assertThat(load.report(System.nanoTime()).failedStatements()).isZero();
+        }
+    }
+
+    private static String logsOf(String... kinds) {
+        Lab lab = CLUSTER.lab();
+        StringBuilder logs = new StringBuilder();
+        for (String kind : kinds) {
+            lab.hosts().stream()
+                    .filter(host -> host.startsWith(kind))
+                    .flatMap(host -> lab.logs(host).stream())
+                    .forEach(log -> logs.append(Commands.run("cat", log.toString())));
+        }
+        return logs.toString();
+    }
+}
