@@ -6,8 +6,10 @@ import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.FailoverDrill;
 import io.pgbaton.lab.drill.FullLoad;
 import io.pgbaton.lab.drill.Health;
+import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.load.Pgbench;
+import io.pgbaton.lab.server.DnsServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,9 @@ public final class BenchCommand {
     static final int PER_SECOND = 200;
 
     private static final Duration CALM = Duration.ofSeconds(15);
+
+    /** A JVM caches an address for 30 s, and PgBouncer for 15 s. */
+    private static final Duration DNS_CACHES = Duration.ofSeconds(30);
 
     @Command(
             mixinStandardHelpOptions = true,
@@ -72,7 +77,7 @@ public final class BenchCommand {
         bench.check();
         options.requireServices();
         Labs.requireNone();
-        try (Lab lab = options.startTrained(0)) {
+        try (Lab lab = options.startTrained(0, bench.dnsDown())) {
             lab.publish();
             if (bench.pgbench()) {
                 Screen.say("changing to PostgreSQL's default WAL settings, loading pgbench's data");
@@ -90,11 +95,11 @@ public final class BenchCommand {
                 DrillOutcome outcome;
                 if (bench.pgbench()) {
                     try (Pgbench pgbench = FullLoad.start(lab)) {
-                        outcome = drill(lab, failure);
+                        outcome = drill(lab, failure, bench.dnsDown());
                         loads.add(pgbench.result());
                     }
                 } else {
-                    outcome = drill(lab, failure);
+                    outcome = drill(lab, failure, bench.dnsDown());
                 }
                 outcomes.add(outcome);
                 Screen.show(BenchTable.line(i, outcome));
@@ -116,7 +121,7 @@ public final class BenchCommand {
     /** One failover, as {@code bench failover} measures it. */
     static DrillOutcome failOverFromHealth(Lab lab) {
         awaitCalm(lab);
-        DrillOutcome outcome = drill(lab, BenchFailure.KILLED);
+        DrillOutcome outcome = drill(lab, BenchFailure.KILLED, false);
         BenchFailure.KILLED.repair(lab, outcome);
         return outcome;
     }
@@ -126,10 +131,23 @@ public final class BenchCommand {
         lab.settle(CALM);
     }
 
-    private static DrillOutcome drill(Lab lab, BenchFailure failure) {
+    private static DrillOutcome drill(Lab lab, BenchFailure failure, boolean dnsDown) {
         try (FailoverDrill drill =
                 FailoverDrill.measuring(lab, CONNECTIONS, PER_SECOND, failure::inject)) {
+            if (dnsDown) {
+                lab.dns().set(DnsServer.Mode.SILENT);
+                long expired = System.nanoTime() + DNS_CACHES.toNanos();
+                Await.until(
+                        "cached DNS answers to expire",
+                        DNS_CACHES.multipliedBy(2),
+                        Duration.ofSeconds(1),
+                        () -> System.nanoTime() - expired >= 0);
+            }
             return drill.run(FailoverDrill.Listener.NOBODY);
+        } finally {
+            if (dnsDown) {
+                lab.dns().set(DnsServer.Mode.ANSWERING);
+            }
         }
     }
 }

@@ -29,6 +29,7 @@ final class BenchJson {
             List<DrillOutcome> outcomes,
             List<Pgbench.Result> loads) {
         ObjectNode root = root(plan, setup.failure(), setup.services());
+        root.put("dnsDown", setup.dnsDown());
         root.putObject("settings")
                 .put("pgbench", setup.pgbench())
                 .put("wal", setup.pgbench() ? "default" : "lab")

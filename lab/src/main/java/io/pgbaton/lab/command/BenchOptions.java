@@ -27,6 +27,11 @@ final class BenchOptions {
     private boolean pgbench;
 
     @Option(
+            names = "--dns-down",
+            description = "Declare all servers by host name, and let DNS answer no query.")
+    private boolean dnsDown;
+
+    @Option(
             names = "--silence",
             paramLabel = "3000ms",
             converter = Milliseconds.class,
@@ -72,6 +77,10 @@ final class BenchOptions {
         return pgbench;
     }
 
+    boolean dnsDown() {
+        return dnsDown;
+    }
+
     /** Applies the detection settings to an adopted cluster. */
     void applySettings(Lab lab) {
         if (silence != DEFAULT_MILLIS) {
@@ -90,7 +99,7 @@ final class BenchOptions {
 
     BenchSetup setup(Lab lab, BenchFailure failure) {
         return new BenchSetup(
-                failure, BenchSetup.services(lab), pgbench, silence, walReceiverTimeout);
+                failure, BenchSetup.services(lab), dnsDown, pgbench, silence, walReceiverTimeout);
     }
 
     /** Where the figures go. */

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
  * The conditions under which a benchmark's figures were measured.
  *
  * @param services {@code jvm}, {@code native}, or {@code mixed}
+ * @param dnsDown whether servers were declared by host name, and DNS did not answer
  * @param pgbench whether pgbench ran, on nodes with PostgreSQL's default WAL settings
  * @param silenceMillis the cluster's {@code failover.silence}
  * @param walReceiverTimeoutMillis the nodes' {@code wal_receiver_timeout}
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 record BenchSetup(
         BenchFailure failure,
         String services,
+        boolean dnsDown,
         boolean pgbench,
         long silenceMillis,
         long walReceiverTimeoutMillis) {
@@ -39,6 +41,7 @@ record BenchSetup(
                         .formatted(BenchCommand.PER_SECOND, BenchCommand.CONNECTIONS);
         return List.of(
                 "failure:  %s (%s)".formatted(failure.key(), failure.description()),
+                "DNS:      " + (dnsDown ? "down, servers are declared by host name" : "not used"),
                 "services: " + services,
                 "load:     "
                         + (pgbench

@@ -124,10 +124,10 @@ final class LabOptions {
      * @throws LabFailure when there is no such lab
      */
     Lab start() {
-        return start(1);
+        return start(1, false);
     }
 
-    private Lab start(int gateways) {
+    private Lab start(int gateways, boolean names) {
         if (nodes < 3 || nodes > 4) {
             throw new LabFailure(
                     "--nodes " + nodes + ": these commands need three PostgreSQL nodes or four",
@@ -154,6 +154,9 @@ final class LabOptions {
         if (tls) {
             builder.with(LabPlan.Extra.TLS);
         }
+        if (names) {
+            builder.names();
+        }
         if (!withoutServices) {
             builder.monitors("a", "b", "c").coordinators(3).configurators(2).gateways(gateways);
         }
@@ -168,9 +171,10 @@ final class LabOptions {
      * and ends, and another one is started.
      *
      * @param gateways how many; clients do without
+     * @param names whether the servers are declared by host name
      */
-    Lab startTrained(int gateways) {
-        Lab first = start(gateways);
+    Lab startTrained(int gateways, boolean names) {
+        Lab first = start(gateways, names);
         if (!first.recording()) {
             return first;
         }
@@ -181,7 +185,12 @@ final class LabOptions {
             SwitchoverOrder.give(first, first.primary().orElseThrow().name());
             SwitchoverOrder.awaitEnd(first);
         }
-        return start(gateways);
+        return start(gateways, names);
+    }
+
+    /** Starts a lab to measure in, whose servers are declared by IP address. */
+    Lab startTrained(int gateways) {
+        return startTrained(gateways, false);
     }
 
     /** Hands the cluster to pgbaton, unless its services were not asked for. */

@@ -22,7 +22,7 @@ class BenchResultsTest {
     private static final LabPlan PLAN =
             new LabPlan(3, 3, false, true, true, Set.of(), List.of(), 0, false, Map.of());
     private static final BenchSetup SETUP =
-            new BenchSetup(BenchFailure.POWER_LOSS, "native", true, 1000, 3000);
+            new BenchSetup(BenchFailure.POWER_LOSS, "native", true, true, 1000, 3000);
     private static final DrillOutcome WELL = outcome(Optional.of(0L), "pg2");
     private static final DrillOutcome SPLIT = outcome(Optional.empty(), "pg1", "pg2");
     private static final DrillOutcome NOBODY = outcome(Optional.empty());
@@ -57,6 +57,7 @@ class BenchResultsTest {
         // Then
         assertThat(json.path("failure").asText()).isEqualTo("power-loss");
         assertThat(json.path("services").asText()).isEqualTo("native");
+        assertThat(json.path("dnsDown").asBoolean()).isTrue();
         assertThat(json.at("/settings/wal").asText()).isEqualTo("default");
         assertThat(json.at("/settings/silenceMs").asInt()).isEqualTo(1000);
         assertThat(json.at("/runs/0/pgbench/abortedClients").asInt()).isEqualTo(8);
