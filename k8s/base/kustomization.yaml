@@ -22,7 +22,7 @@ patches:
       - op: add
         path: /spec/template/spec/dnsConfig
         value:
-          options: [{ name: timeout, value: "1" }, { name: attempts, value: "1" }, { name: no-tld-query }]
+          options: [{ name: timeout, value: "1" }, { name: attempts, value: "2" }, { name: no-tld-query }]
 configMapGenerator:
   # A change of it restarts the coordinators, whose init container applies it.
   - name: cluster
@@ -39,6 +39,8 @@ configMapGenerator:
       - PGBATON_HTTP_TLS_CERTIFICATE=/run/secrets/tls/tls.crt
       - PGBATON_HTTP_TLS_KEY=/run/secrets/tls/tls.key
       - PGBATON_HTTP_TOKEN_FILE=/run/secrets/tls/token
+      # Last known addresses, for a container that restarts during a DNS outage.
+      - XDG_CACHE_HOME=/tmp/cache
       - KAFKA_BOOTSTRAP_SERVERS=kafka:9092
   # Read when a server starts or reloads: a change must not restart all nodes at once, so the name stays.
   - name: postgres

@@ -67,6 +67,7 @@ spec:
             - { name: PGBATON_INSTANCE, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             # The pool in cluster.yaml that has the pod's name.
             - { name: PGBATON_POOLS, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: PGBATON_HOSTS_FILE, value: /run/pgbouncer/hosts }
           ports:
             - { name: http, containerPort: 8083 }
           startupProbe:
@@ -113,6 +114,8 @@ spec:
             - { name: configuration, mountPath: /etc/pgbaton, readOnly: true }
             - { name: passwords, mountPath: /run/secrets/pgbaton, readOnly: true }
             - { name: databases, mountPath: /run/pgbouncer }
+            # The configurator keeps the nodes' addresses in this file, so that a failover needs no DNS answer.
+            - { name: databases, mountPath: /etc/hosts, subPath: hosts, readOnly: true }
             - { name: certificate, mountPath: /run/secrets/tls, readOnly: true }
             - { name: private, mountPath: /run/pgbaton }
       volumes:

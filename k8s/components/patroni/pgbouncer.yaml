@@ -6,6 +6,12 @@ spec:
   template:
     spec:
       initContainers:
+        # Starts first, because it creates the hosts file that pgpool mounts.
+        - name: pool-configurator
+          env:
+            - { name: POD, valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } } }
+            # Both pools of this pod in cluster.yaml.
+            - { name: PGBATON_POOLS, value: "pgbouncer-$(POD),pgpool-$(POD)", valueFrom: null }
         # Runs beside its PgBouncer, until that has ended.
         - name: pgpool
           restartPolicy: Always
@@ -22,11 +28,7 @@ spec:
             - { name: passwords-of-pgpool, mountPath: /run/secrets/pgbaton, readOnly: true }
             - { name: certificate, mountPath: /run/secrets/tls, readOnly: true }
             - { name: state-of-pgpool, mountPath: /run/pgpool }
-        - name: pool-configurator
-          env:
-            - { name: POD, valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } } }
-            # Both pools of this pod in cluster.yaml.
-            - { name: PGBATON_POOLS, value: "pgbouncer-$(POD),pgpool-$(POD)", valueFrom: null }
+            - { name: databases, mountPath: /etc/hosts, subPath: hosts, readOnly: true }
       volumes:
         - name: pgpool
           configMap: { name: pgpool }

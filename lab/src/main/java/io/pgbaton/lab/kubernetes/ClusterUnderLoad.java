@@ -34,6 +34,20 @@ record ClusterUnderLoad(String overlay, Kubectl kubectl) {
         kubectl.run("apply", "-f", "kubernetes/clients.yaml");
         awaitRollout("daemonset/clients");
         awaitWrites();
+        awaitHealthy();
+    }
+
+    /**
+     * Acknowledges the last failover, which would block the next, and waits until no alert fires.
+     */
+    void awaitHealthy() {
+        Kubectl.await(
+                "a healthy cluster",
+                () -> {
+                    kubectl.pgbaton("release", "--ack");
+                    kubectl.pgbaton("status", "--wait", "1m");
+                    return true;
+                });
     }
 
     /** Deletes the namespace. Its pods are not given time for a switchover. */
@@ -85,6 +99,16 @@ record ClusterUnderLoad(String overlay, Kubectl kubectl) {
                         query(node, "select status from pg_stat_wal_receiver")
                                 .equals(List.of("streaming")));
         awaitWrites();
+    }
+
+    /** Waits until each standby connects to the primary by address, and so needs no DNS. */
+    void awaitStandbyAddresses() {
+        String sql = "select conninfo like '%hostaddr=%' from pg_stat_wal_receiver";
+        for (Pod standby : kubectl.pods("pgbaton.io/role=standby")) {
+            Kubectl.await(
+                    "hostaddr in the primary_conninfo of " + standby.name(),
+                    () -> query(standby.name(), sql).equals(List.of("t")));
+        }
     }
 
     void awaitWrites() {

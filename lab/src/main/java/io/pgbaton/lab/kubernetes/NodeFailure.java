@@ -29,9 +29,8 @@ record NodeFailure(ClusterUnderLoad cluster, Pod primary, Pod pool, List<Pod> su
         Pod primary = cluster.primary();
         placeOne(new Kubectl("kube-system"), "k8s-app=kube-dns", primary.node());
         Pod pool = placeOne(kubectl, POOLS, primary.node());
-        // A failover blocks the next one until it is acknowledged.
-        kubectl.pgbaton("release", "--ack");
-        kubectl.pgbaton("status", "--wait", "5m");
+        cluster.awaitStandbyAddresses();
+        cluster.awaitHealthy();
         List<Pod> survivors = cluster.clients().podsOutside(primary.node());
         Kubectl.await(
                 "a client on another node to hold a session on " + pool.name(),

@@ -99,7 +99,7 @@ class RealClusterTest {
     void shouldFailOverWhenThePostmasterIsKilled() {
         // Given
         String before = CLUSTER.primary().name();
-        KUBECTL.pgbaton("release", "--ack");
+        CLUSTER.awaitHealthy();
 
         // When
         CLUSTER.killPostmaster(before);
