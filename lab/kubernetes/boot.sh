@@ -23,6 +23,11 @@ serve() {
     names[$!]=${1#./}
 }
 
+# The kubelet exits if containerd is still recovering its containers, and relies on being restarted.
+kubelet() {
+    for _ in {1..20}; do command kubelet "$@" || sleep 1; done
+}
+
 boot_control() {
     serve socat UNIX-LISTEN:api.socket,unlink-early,fork TCP:$api:6443
     serve etcd --data-dir=/var/lib/etcd --listen-client-urls=http://127.0.0.1:2379 --advertise-client-urls=http://127.0.0.1:2379 --unsafe-no-fsync
