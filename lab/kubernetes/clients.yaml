@@ -12,7 +12,8 @@ spec:
       labels: { app.kubernetes.io/name: clients }
     spec:
       terminationGracePeriodSeconds: 1
-      enableServiceLinks: false
+      # Provides ORDERS_RW_SERVICE_HOST, the Service's address.
+      enableServiceLinks: true
       automountServiceAccountToken: false
       dnsConfig:
         options: [{ name: timeout, value: "1" }, { name: attempts, value: "1" }, { name: no-tld-query }]
@@ -29,7 +30,8 @@ spec:
             - { name: PGPASSWORD, valueFrom: { secretKeyRef: { name: pgbaton-passwords, key: app } } }
             - name: CONNECTION
               value: >-
-                host=orders-rw port=6432 dbname=orders user=app sslmode=verify-full sslrootcert=/run/secrets/tls/ca.crt
+                host=orders-rw,orders-rw hostaddr=$(ORDERS_RW_SERVICE_HOST), port=6432 dbname=orders user=app
+                sslmode=verify-full sslrootcert=/run/secrets/tls/ca.crt
                 connect_timeout=3 keepalives_idle=2 keepalives_interval=1 keepalives_count=3 tcp_user_timeout=3000
           command:
             - bash
