@@ -185,6 +185,7 @@ public final class KafkaFeed implements EventFeed {
     }
 
     private Map<String, Object> settings() {
+        KafkaSettings.keepHosts(brokers);
         Map<String, Object> settings = new HashMap<>(brokers.settings());
         settings.keySet().removeIf(name -> name.startsWith("group."));
         settings.putAll(OWN);

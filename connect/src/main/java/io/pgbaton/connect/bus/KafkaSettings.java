@@ -89,7 +89,8 @@ public final class KafkaSettings {
         return Math.toIntExact(usualMillis * requestMillis(brokers) / REQUEST_MILLIS);
     }
 
-    private static void keepHosts(Brokers brokers) {
+    /** Prepares the bootstrap servers' host names for use during a DNS outage. */
+    public static void keepHosts(Brokers brokers) {
         for (String server : brokers.bootstrap().split(",", -1)) {
             try {
                 HostResolver.shared().keep(ServerAddress.parse(server).host());

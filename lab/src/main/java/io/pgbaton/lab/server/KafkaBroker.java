@@ -49,7 +49,19 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
     public Launch launch() {
         List<String> command = new ArrayList<>(java(cache().options(trains)));
         command.addAll(List.of("kafka.Kafka", properties(run.of(name)).toString()));
-        return Launch.asRoot(command);
+        Launch launch = Launch.asRoot(command);
+        return new LabNames(run).assigned() ? launch.withHostsFile(hostsFile()) : launch;
+    }
+
+    /** The broker looks its own address up for each SASL login; a real host knows its own name. */
+    private Path hostsFile() {
+        Path file = run.of(name).resolve("hosts");
+        RunFolder.writeAtomically(
+                file,
+                "%s %s\n%s\n"
+                        .formatted(
+                                address, LabNames.of(name), Secrets.read(Path.of("/etc/hosts"))));
+        return file;
     }
 
     /** The port opens before the broker serves; its own word for that is in the log. */

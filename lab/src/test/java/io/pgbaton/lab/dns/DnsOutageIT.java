@@ -15,6 +15,7 @@ import io.pgbaton.lab.load.LoadClient;
 import io.pgbaton.lab.server.DnsServer.Mode;
 import io.pgbaton.lab.server.LabNames;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -138,6 +139,7 @@ class DnsOutageIT {
         Lab lab = CLUSTER.lab();
         String old = CLUSTER.topology().primary();
         String decider = CLUSTER.etcd().get(Key.decider(LabClusterFile.CLUSTER)).orElseThrow().id();
+        LabAdoption.cli(lab, "events");
         try (LoadClient load = CLUSTER.load()) {
             CLUSTER.awaitWrites(load);
             lab.dns().set(Mode.SILENT);
@@ -191,12 +193,17 @@ class DnsOutageIT {
             named.awaitFollowedAt(node, MOVED);
 
             // When: its name resolves to another server
-            lab.dns().resolve(node, lab.node(CLUSTER.topology().rule().voters().first()).address());
+            String wrong = lab.node(CLUSTER.topology().rule().voters().first()).address();
+            lab.dns().resolve(node, wrong);
             lab.dns().set(Mode.ANSWERING);
+            String noticed = "name=%s addresses=[%s]".formatted(LabNames.of(node), wrong);
             Await.until(
-                    "the alert",
+                    "the services to see the wrong record",
                     NamedCluster.SOON,
-                    () -> LabAdoption.cli(lab, "events", "--json").contains("unidentified-server"));
+                    () ->
+                            Stream.of("configurator", "coordinator")
+                                    .allMatch(kind -> logsOf(kind).contains(noticed)));
+            CLUSTER.awaitWrites(load);
 
             // Then
             assertThat(named.poolHosts()).contains(MOVED + " " + LabNames.of(node));
