@@ -13,10 +13,9 @@ final class Startup {
     private static final Logger LOG = Logger.getLogger(Startup.class);
     private static final Duration LEAST = Duration.ofMillis(10);
 
-    /** Coordinators discard older observations (docs/failover.md, "Detection"). */
-    private static final Duration EVIDENCE_EXPIRES = Duration.ofSeconds(1);
-
-    /** Coordinators fetch an unchanged observation up to 500 ms after it was made. */
+    /**
+     * Coordinators fetch an observation up to 500 ms after it was made, and discard it after 1 s.
+     */
     private static final Duration LONGEST_INTERVAL = Duration.ofMillis(400);
 
     private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(200);
@@ -50,12 +49,9 @@ final class Startup {
     }
 
     private static Duration interval(Duration given) {
-        if (given.compareTo(LEAST) < 0 || given.compareTo(EVIDENCE_EXPIRES) >= 0) {
+        if (given.compareTo(LEAST) < 0) {
             throw new IllegalArgumentException(
-                    ("pgbaton.probe.interval is %d ms. It must be at least 10ms, and well below the"
-                                    + " 1s after which coordinators discard a probe's result. Set"
-                                    + " it to between 10ms and 400ms, with the unit; the default"
-                                    + " is 250ms")
+                    "pgbaton.probe.interval is %d ms. Set it to between 10ms and 400ms, with the unit; the default is 250ms"
                             .formatted(given.toMillis()));
         }
         if (given.compareTo(LONGEST_INTERVAL) > 0) {
@@ -69,22 +65,23 @@ final class Startup {
     }
 
     private static Duration timeout(Duration given) {
-        if (given.compareTo(LEAST) < 0 || given.compareTo(LONGEST_TIMEOUT) > 0) {
+        if (given.compareTo(LEAST) < 0) {
             throw new IllegalArgumentException(
-                    ("pgbaton.probe.timeout is %d ms. A timeout below 10ms would miss healthy"
-                                    + " nodes, and one above 1m would hide failed ones. Set"
-                                    + " it to between 200ms and 1m, with the unit; the default is"
-                                    + " 400ms")
+                    "pgbaton.probe.timeout is %d ms. Set it to between 200ms and 1m, with the unit; the default is 400ms"
                             .formatted(given.toMillis()));
         }
-        if (given.compareTo(SHORTEST_TIMEOUT) < 0) {
+        Duration used =
+                Duration.ofMillis(
+                        Math.clamp(
+                                given.toMillis(),
+                                SHORTEST_TIMEOUT.toMillis(),
+                                LONGEST_TIMEOUT.toMillis()));
+        if (used.toMillis() != given.toMillis()) {
             LOG.warnf(
-                    "pgbaton.probe.timeout is too short for a login, using a longer one"
-                            + " configured=%dms used=%dms",
-                    given.toMillis(), SHORTEST_TIMEOUT.toMillis());
-            return SHORTEST_TIMEOUT;
+                    "pgbaton.probe.timeout is outside 200ms to 1m, using the limit configured=%dms used=%dms",
+                    given.toMillis(), used.toMillis());
         }
-        return given;
+        return used;
     }
 
     /**

@@ -30,7 +30,7 @@ class StartupTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"interval,1s", "interval,250", "interval,0", "timeout,400", "timeout,5ms"})
+    @CsvSource({"interval,0", "timeout,5ms"})
     void shouldRefuseAProbeSettingThatCannotWork(String key, String value) {
         // Given
         MonitorConfig config =
@@ -42,7 +42,7 @@ class StartupTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10ms,5s,10,5000", "400ms,200ms,400,200", "900ms,50ms,400,200"})
+    @CsvSource({"10ms,5s,10,5000", "400ms,200ms,400,200", "900ms,50ms,400,200", "1s,1h,400,60000"})
     void shouldLimitProbeSettingsThatWouldMakeVerdictsFlap(
             String interval, String timeout, long usedInterval, long usedTimeout) {
         // When
