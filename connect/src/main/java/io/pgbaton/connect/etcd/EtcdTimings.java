@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param hedge a read that is unanswered for so long, plus the latency, is sent to the next member
  *     too
  * @param budget after this, plus twice the latency, a read, or a transaction that no member took,
- *     is given up
+ *     fails
  * @param pause after a failure before the same member is asked again; up to ten times as long for
  *     one that has failed for seconds
  * @param connect of a TCP connection

@@ -35,7 +35,7 @@ record RouteChoice(ServerInstance target, Probe probe) {
      */
     record Answer(long startedMicros, String socket) {}
 
-    /** Returns whether an address leads to the identified server. */
+    /** Returns whether an address reaches the identified server. */
     boolean reaches(String address) throws NodeException {
         return identified(probe.locate(address)) != null;
     }
