@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A clock of its own; the monitors' wall clocks run with it. */
+/** Tests {@link EvidenceFeed} with a manual clock, which also drives the monitors' wall clocks. */
 class EvidenceFeedTest {
 
     private static final Instant WALL = Instant.parse("2026-01-02T03:04:05Z");
@@ -58,7 +58,9 @@ class EvidenceFeedTest {
         assertThat(feed.isUnheard("b")).isFalse();
     }
 
-    /** Nobody knows how old it is before it has stood for a second. */
+    /**
+     * The age of observations from Kafka is unknown until their delay has been stable for a second.
+     */
     @Test
     void shouldTakeWhatComesByKafkaToo() {
         // When
@@ -106,7 +108,7 @@ class EvidenceFeedTest {
                 .containsExactly(Duration.ofMillis(250));
     }
 
-    /** An answer to a question that was open for long: nobody knows how old it is. */
+    /** The age of a response to a long poll is unknown until the monitor's clock has been read. */
     @Test
     void shouldTakeAnAnswerWithoutAClockOnlyOnceTheClockWasRead() {
         // Given

@@ -39,7 +39,10 @@ class FleetFeedTest {
         assertThat(feed.now()).get().extracting(Versioned::value).isEqualTo(ONE);
     }
 
-    /** A failover does not wait for it, and is refused where nobody knows. */
+    /**
+     * A failover does not wait for a read of the fleet ledger, and is refused if the ledger is
+     * unknown.
+     */
     @Test
     void shouldAnswerWithoutAReadUnlessTheStoreMayHaveAnother() {
         // Given

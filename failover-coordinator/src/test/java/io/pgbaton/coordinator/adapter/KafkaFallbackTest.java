@@ -35,7 +35,10 @@ class KafkaFallbackTest {
         assertThat(open).hasValue(0);
     }
 
-    /** A monitor that is restarted, a coordinator that has only just begun to decide. */
+    /**
+     * A brief need arises when a monitor restarts, or when a coordinator has just become the
+     * decider.
+     */
     @Test
     void shouldNotBeginForAMoment() {
         // When

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A monitor that answers over HTTP when it is told to. */
+/**
+ * Tests {@link NewsPoll} against an HTTP monitor that responds only when the test supplies a
+ * response.
+ */
 class NewsPollTest {
 
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
@@ -87,7 +90,7 @@ class NewsPollTest {
         }
     }
 
-    /** It may be another monitor by then, that has counted less. */
+    /** After a failure the monitor may have been replaced by one with a lower change counter. */
     @Test
     void shouldBeginAnewAfterAFailure() {
         try (NewsPoll poll = poll()) {
@@ -121,7 +124,10 @@ class NewsPollTest {
         }
     }
 
-    /** One of an older version answers at once, each time: that would never end. */
+    /**
+     * An older monitor has no change counter and always responds at once, so polling it would be a
+     * busy loop.
+     */
     @Test
     void shouldNotGoOnAskingWhoDoesNotCount() {
         try (NewsPoll poll = poll()) {
@@ -134,7 +140,7 @@ class NewsPollTest {
         assertThat(asked).containsExactly("after=-1");
     }
 
-    /** With more patience than a busy machine can use up. */
+    /** Returns a poll with a timeout so long that it cannot expire even on a busy machine. */
     private NewsPoll poll() {
         return new NewsPoll(directory, client, this::judges, this::answered, Duration.ofMinutes(5));
     }

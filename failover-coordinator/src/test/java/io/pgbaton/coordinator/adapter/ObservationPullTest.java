@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Two monitors that answer over HTTP, at vantages a and b. */
+/** Tests {@link ObservationPull} against two HTTP monitors, at vantages a and b. */
 class ObservationPullTest {
 
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");

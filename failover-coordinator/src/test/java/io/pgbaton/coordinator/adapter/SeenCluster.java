@@ -7,7 +7,10 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Cluster orders as vantages a, b and c see it, on a clock that stands still: nothing gets old. */
+/**
+ * Observations of the cluster "orders" from vantages a, b and c. The clock is stopped, so they
+ * never become stale.
+ */
 public final class SeenCluster {
 
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
@@ -18,7 +21,7 @@ public final class SeenCluster {
         sees(node, ProbeOutcome.ANSWERED, null, state);
     }
 
-    /** It has done so for nine seconds. */
+    /** Reports that the node has refused connections from all vantages for nine seconds. */
     public void refuses(String node) {
         sees(node, ProbeOutcome.REFUSED, 9000L, null);
     }

@@ -26,7 +26,10 @@ class StoreRollbackTest {
     private final StoreRollback copies =
             new StoreRollback(store, "coordinator-1", Clock.fixed(NOW, ZoneOffset.UTC));
 
-    /** A later epoch is newer than what this process knew, whatever the revisions say. */
+    /**
+     * A topology with a later epoch is newer than the one that this process knew, regardless of
+     * etcd's revisions.
+     */
     @ParameterizedTest
     @CsvSource({"1, true", "2, true", "3, false"})
     void shouldMarkWhatIsNoNewerThanWhatWasKnown(int found, boolean marked) {

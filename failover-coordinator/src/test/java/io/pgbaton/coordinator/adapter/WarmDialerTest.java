@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is kept open ahead of need may be over when it is needed. */
+/**
+ * Tests that {@link WarmDialer} copes with a connection that was opened in advance and is broken by
+ * the time it is needed.
+ */
 class WarmDialerTest {
 
     private static final Duration STEP = Duration.ofMillis(800);
@@ -82,7 +85,7 @@ class WarmDialerTest {
         assertThat(dialled.getLast().isOpen()).isFalse();
     }
 
-    /** It may have been done before the connection broke (I11). */
+    /** The statement may have been executed before the connection broke (I11). */
     @Test
     void shouldNotRepeatWhatCameAfterTheFirstLook() throws NodeException {
         // Given
@@ -96,7 +99,10 @@ class WarmDialerTest {
         assertThat(dialled).containsExactly(kept);
     }
 
-    /** One that answers with an error or not at all is not over: another would fare the same. */
+    /**
+     * An error or a timeout does not mean that the connection is broken: a new connection would get
+     * the same result.
+     */
     @ParameterizedTest
     @EnumSource(
             value = NodeException.Kind.class,
@@ -126,7 +132,7 @@ class WarmDialerTest {
         assertThat(dialled).hasSize(1);
     }
 
-    /** A look has to be fresh: it proves what a new connection sees. */
+    /** An inspection needs a new connection, because it has to prove what a new session sees. */
     @Test
     void shouldDialLooksAnew() throws NodeException {
         // Given
@@ -144,7 +150,10 @@ class WarmDialerTest {
         assertThat(dialled).hasSize(2);
     }
 
-    /** A kept one was taken before the postmaster was asked to read its files. */
+    /**
+     * A kept connection proves nothing, because it was accepted before the postmaster was asked to
+     * reload.
+     */
     @Test
     void shouldPingAnew() throws NodeException {
         // Given

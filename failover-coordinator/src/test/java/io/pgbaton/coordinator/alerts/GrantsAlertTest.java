@@ -10,7 +10,10 @@ import io.pgbaton.events.NodeState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The monitor's role loses pg_read_all_stats while all is well. */
+/**
+ * Tests the alert that fires when the monitor role loses {@code pg_read_all_stats} in a healthy
+ * cluster.
+ */
 class GrantsAlertTest {
 
     private final DeciderFixture fixture = new DeciderFixture("").whole();
@@ -38,7 +41,7 @@ class GrantsAlertTest {
                         });
     }
 
-    /** The standbys are down: the primary alone shows it. */
+    /** If the standbys are down, the missing grant is visible only on the primary. */
     @Test
     void shouldSeeItOnThePrimaryToo() {
         // Given

@@ -59,7 +59,7 @@ class LastingFindingsTest {
         assertThat(fixture.store.list(Key.alertsPrefix("orders")).entries()).isEmpty();
     }
 
-    /** A server that crashes again and again is one alert. */
+    /** A server that crashes repeatedly raises only one alert. */
     @Test
     void shouldTellWhatComesAndGoesAsOne() {
         // Given

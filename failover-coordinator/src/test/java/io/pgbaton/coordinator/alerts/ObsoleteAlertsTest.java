@@ -11,7 +11,10 @@ import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The cluster file has pg1 to pg3 and no backup section; pg1 is the primary. */
+/**
+ * Tests {@link ObsoleteAlerts} with a cluster file that has pg1 to pg3 and no backup section. pg1
+ * is the primary.
+ */
 class ObsoleteAlertsTest {
 
     private static final String PREFIX = Key.alertsPrefix("orders");

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Both databases of a pool that routes to the primary of epoch 4 are paused. */
+/**
+ * Tests {@link PartsWatch} with a pool that routes to the primary of epoch 4, and whose two
+ * databases are paused.
+ */
 class PartsWatchTest {
 
     private static final List<String> DATABASES = List.of("orders", "billing");

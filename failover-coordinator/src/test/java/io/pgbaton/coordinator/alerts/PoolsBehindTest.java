@@ -13,7 +13,10 @@ import io.pgbaton.events.AlertResolved;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Epoch 4 is sealed, and pg1 the primary. */
+/**
+ * Tests the alert for a pool that is not routed to the primary. Epoch 4 is sealed, and pg1 is the
+ * primary.
+ */
 class PoolsBehindTest {
 
     private static final String POOL =
@@ -100,7 +103,9 @@ class PoolsBehindTest {
         assertResolved();
     }
 
-    /** A changed file has another watch. */
+    /**
+     * A change of the cluster file creates a new watch, which must resolve the old watch's alert.
+     */
     @Test
     void shouldEndTheAlertOfAPoolThatIsInTheFileNoMore() {
         // Given

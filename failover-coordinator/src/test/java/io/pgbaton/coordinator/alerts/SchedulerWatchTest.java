@@ -43,7 +43,7 @@ class SchedulerWatchTest {
                         });
     }
 
-    /** In an upgrade, one after the other. */
+    /** During an upgrade, the backup-schedulers restart one after the other. */
     @Test
     void shouldBearSchedulersThatRestart() {
         // Given
@@ -75,7 +75,9 @@ class SchedulerWatchTest {
         assertResolved();
     }
 
-    /** A changed file has another watch. */
+    /**
+     * A change of the cluster file creates a new watch, which must resolve the old watch's alert.
+     */
     @Test
     void shouldEndTheAlertWhereTheFileHasNoBackupsAnyMore() {
         // Given
@@ -119,7 +121,7 @@ class SchedulerWatchTest {
                 with.clock());
     }
 
-    /** Looks once a minute, and at the begin. */
+    /** Runs the check immediately, and then once per simulated minute. */
     private void lookFor(SchedulerWatch watch, int minutes) {
         watch.look();
         for (int minute = 0; minute < minutes; minute++) {

@@ -18,7 +18,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The store has epoch 4, and nodes may have more. */
+/**
+ * Tests the detection of data loss in etcd. etcd has epoch 4, and the nodes may have promised later
+ * epochs.
+ */
 class StoreBehindTest {
 
     private final DeciderFixture fixture = new DeciderFixture("").whole();
@@ -77,7 +80,7 @@ class StoreBehindTest {
                 .isEqualTo(Refusal.ETCD_BEHIND);
     }
 
-    /** Its nodes were slow to answer, or its decider has died. */
+    /** An adoption is interrupted if its nodes respond too slowly or its decider dies. */
     @Test
     void shouldLetAnAdoptionThatWasBrokenOffBeDoneAgain() {
         // Given
@@ -103,7 +106,9 @@ class StoreBehindTest {
         assertThat(ofAnotherStore).isTrue();
     }
 
-    /** No promise tells of a rule that has grown since. */
+    /**
+     * Restored keys may lack voters that were added since, which the nodes' promises do not reveal.
+     */
     @Test
     void shouldNotGoByKeysThatWerePutBack() {
         // Given

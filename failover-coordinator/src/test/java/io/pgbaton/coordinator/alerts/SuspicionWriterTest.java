@@ -15,13 +15,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Pools pause while a suspicion stands: it must not outlive its cause. */
+/**
+ * Tests that a suspicion is removed from etcd when its cause ends, because the pools pause while it
+ * exists.
+ */
 class SuspicionWriterTest {
 
     private final DeciderFixture fixture = new DeciderFixture("");
     private final Topology topology = fixture.topology("pg1");
 
-    /** The lease is too short at the check that brings it to zero. */
+    /**
+     * Counts down the lease checks. The check that brings it to zero fails because the lease is too
+     * short.
+     */
     private final AtomicInteger checksLeft = new AtomicInteger();
 
     private final SuspicionWriter writer =

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** pg1 is refused everywhere; one of its two voters went before it. */
+/**
+ * Tests the refusal that is reported when pg1 refuses connections from all vantages, and one of its
+ * two voters was lost earlier.
+ */
 class UnconfirmedDeathTest {
 
     private static final Duration LASTING = Duration.ofSeconds(1);
@@ -69,7 +72,7 @@ class UnconfirmedDeathTest {
         assertThat(fixture.told).hasSize(1);
     }
 
-    /** In each failover the vantages know it before the voters do. */
+    /** In every failover, the vantages briefly see the failure before the voters do. */
     @Test
     void shouldSayNothingOfWhatPasses() {
         // Given
@@ -116,7 +119,7 @@ class UnconfirmedDeathTest {
         assertThat(judgement.proven()).isFalse();
     }
 
-    /** Everybody is there, and would be enough: what is missing is a grant. */
+    /** Enough voters are reachable, but the monitor role lacks the grant to read their state. */
     @Test
     void shouldSayThatVotersMayNotBeRead() {
         // Given
@@ -138,7 +141,7 @@ class UnconfirmedDeathTest {
         assertThat(fixture.book.open()).isEmpty();
     }
 
-    /** pg1 is gone and its voters are cut off from it. */
+    /** Simulates that pg1 is down and its voters are cut off from it. */
     private void dies() {
         fixture.refuses("pg1");
         fixture.answers("pg2", DeciderFixture.cutOff());
@@ -149,7 +152,7 @@ class UnconfirmedDeathTest {
         return fixture.judgement(topology);
     }
 
-    /** Looks twice, that long apart. */
+    /** Runs the check twice, with the given time in between. */
     private void lasts(Duration time) {
         look();
         nanos.addAndGet(time.toNanos());

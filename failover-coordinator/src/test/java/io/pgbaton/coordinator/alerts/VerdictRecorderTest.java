@@ -58,7 +58,9 @@ class VerdictRecorderTest {
         assertThat(decider.told).isEmpty();
     }
 
-    /** A failover must not wait for it. */
+    /**
+     * A short-lived verdict is not written to etcd, so that a failover does not wait for the write.
+     */
     @Test
     void shouldNotStoreWhatPasses() {
         // When
@@ -112,7 +114,7 @@ class VerdictRecorderTest {
                                                                 .isEqualTo("disk-full")));
     }
 
-    /** The decider that opened it is gone. */
+    /** The decider that opened the alert has been replaced. */
     @Test
     void shouldResolveWhatAPredecessorOpened() {
         // Given

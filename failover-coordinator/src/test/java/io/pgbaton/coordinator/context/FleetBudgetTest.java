@@ -46,7 +46,10 @@ class FleetBudgetTest {
                 .containsExactly(new FleetLedger.Entry("orders", DeciderFixture.NOW));
     }
 
-    /** Two deciders that count at once would each see too few. */
+    /**
+     * Otherwise two deciders that update the count at the same time would each miss the other's
+     * failover.
+     */
     @Test
     void shouldBeginNothingWhereAnotherCountedMeanwhile() {
         // Given

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** The role goes from pg1, 300 ms after everybody was seen. */
+/**
+ * Tests which observations remain valid after a failover or switchover from pg1. All observations
+ * are 300 ms old.
+ */
 class LastRoleChangeTest {
 
     private static final Duration AGE = Duration.ofMillis(300);
@@ -68,7 +71,7 @@ class LastRoleChangeTest {
         assertThat(lastRoleChange.recent()).isFalse();
     }
 
-    /** It was down, came back and was sealed, sooner than the monitors looked again. */
+    /** The new primary was down, came back and was sealed before the monitors probed it again. */
     @Test
     void shouldNotHoldAgainstTheNewPrimaryWhatWasMissedBeforeItsSeal() {
         // Given
@@ -82,7 +85,9 @@ class LastRoleChangeTest {
         assertThat(lastRoleChange.since(down).of("pg2")).isEmpty();
     }
 
-    /** Each probe since then has missed it, too; but the run began before. */
+    /**
+     * Every probe since the seal has failed too, but the series of failures began before the seal.
+     */
     @Test
     void shouldCountWhatTheNewPrimaryIsMissedForFromItsSealOn() {
         // Given
@@ -98,7 +103,7 @@ class LastRoleChangeTest {
                 .isEqualTo(Duration.ofSeconds(2));
     }
 
-    /** It was taken for dead, and leads again. */
+    /** The primary was considered dead, and was then re-adopted. */
     @Test
     void shouldKeepWhatAPrimaryAnsweredBeforeItGotTheRoleBack() {
         // Given

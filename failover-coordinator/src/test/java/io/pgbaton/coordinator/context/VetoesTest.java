@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** pg1 is convicted; what keeps a failover from beginning by itself. */
+/** Tests what blocks an automatic failover after pg1 has been declared failed. */
 class VetoesTest {
 
     @Test
@@ -87,7 +87,9 @@ class VetoesTest {
                 .isEqualTo(Hold.Kind.FLEET_BUDGET);
     }
 
-    /** It is for a person to say that it was not the network. */
+    /**
+     * The hold remains until an operator confirms that the failures were not caused by the network.
+     */
     @Test
     void shouldStayFrozenWhenTheWindowIsOver() {
         // Given

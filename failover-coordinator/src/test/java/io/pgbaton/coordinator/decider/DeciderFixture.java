@@ -40,7 +40,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A decider with three nodes in epoch 4, pg1 the primary; a store; a clock that is set. */
+/**
+ * The environment of a decider for tests: three nodes in epoch 4 with pg1 as the primary, an
+ * in-memory etcd, and a manual clock.
+ */
 public final class DeciderFixture {
 
     public static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
@@ -52,7 +55,7 @@ public final class DeciderFixture {
     private final Map<String, Map<String, Sighting>> sights = new HashMap<>();
     private Instant now = NOW;
 
-    /** With more lines in the cluster file's spec. */
+    /** Creates the fixture, with additional lines in the cluster file's {@code spec}. */
     public DeciderFixture(String more) {
         long token = store.put(Key.decider("orders"), new Member("d1", "d1:8082", NOW)).revision();
         book =
@@ -72,12 +75,17 @@ public final class DeciderFixture {
         book.adopt(topology("pg1"));
     }
 
-    /** One of Patroni's keys. Its values are not all JSON: it is written as it is. */
+    /**
+     * Writes one of Patroni's etcd keys. The value is stored verbatim, because not all of Patroni's
+     * values are JSON.
+     */
     public void patroni(String key, String value) {
         store.put(new Key<>("/service/orders/" + key, RawValue.class), new RawValue(value));
     }
 
-    /** Everybody streams from pg1 and nothing waits. */
+    /**
+     * Reports a healthy cluster, in which both standbys stream from pg1 and no restart is pending.
+     */
     public DeciderFixture whole() {
         answers("pg1", primary());
         answers("pg2", standby("pg2"));
@@ -89,7 +97,10 @@ public final class DeciderFixture {
         now = now.plus(time);
     }
 
-    /** The context with alerts as a new decider has them: in the store, and told from there. */
+    /**
+     * Returns the context as a new decider has it, in which alerts are stored in etcd and published
+     * from there.
+     */
     public RecoveryContext alerting() {
         AlertBoard alerts = new AlertBoard(store, "orders", null, told::add);
         return new RecoveryContext(
@@ -101,7 +112,7 @@ public final class DeciderFixture {
                 context.clock());
     }
 
-    /** The context of a cluster that Patroni runs, with alerts as in {@link #alerting}. */
+    /** Returns the context of a Patroni cluster, with alerts as in {@link #alerting}. */
     public RecoveryContext patroni() {
         RecoveryContext alerting = alerting();
         return new RecoveryContext(
@@ -113,13 +124,13 @@ public final class DeciderFixture {
                 alerting.clock());
     }
 
-    /** What a member of Patroni says of itself. */
+    /** Returns the value of a Patroni member's key in etcd. */
     public static String member(String host) {
         return "{\"conn_url\":\"postgres://%s\",\"api_url\":\"http://%s:8008/patroni\"}"
                 .formatted(host, host);
     }
 
-    /** What a decider of this fixture works with. */
+    /** Returns the dependencies of a decider that uses this fixture. */
     public DeciderContext decider(FleetBudget fleet) {
         return new DeciderContext(
                 "orders",
@@ -161,7 +172,7 @@ public final class DeciderFixture {
         }
     }
 
-    /** All that is known is what a node said of itself to one vantage. */
+    /** Returns evidence that consists only of one node's state, as observed from one vantage. */
     public static Evidence seen(String node, NodeState state) {
         Sighting sighting = sighting("a", node, ProbeOutcome.ANSWERED, state);
         return new Evidence(Map.of(node, Map.of("a", sighting)));
@@ -209,7 +220,9 @@ public final class DeciderFixture {
                 pendingRestart);
     }
 
-    /** The monitor's role may not read where it streams from. */
+    /**
+     * Returns the state of a standby whose WAL receiver the monitor role is not allowed to read.
+     */
     public static NodeState hidden() {
         NodeState.Receiver receiver = new NodeState.Receiver(NodeState.HIDDEN, null, 0, null, null);
         return state(true, receiver, List.of());
@@ -239,7 +252,7 @@ public final class DeciderFixture {
                 null);
     }
 
-    /** It streams, and applies what it gets an hour later. */
+    /** Returns the state of a streaming standby that applies WAL with a delay of one hour. */
     public static NodeState delayed(String node) {
         NodeState state = standby(node);
         return new NodeState(

@@ -23,15 +23,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A recovery's context and its decider's book over a store in memory, with a clock that a test
- * moves on.
+ * A recovery context and a {@link JournalBook} on an in-memory etcd, with a clock that the test
+ * advances.
  */
 public final class FakeDecider {
 
     private static final DurabilityRule RULE =
             new DurabilityRule(new Epoch(4), "pg2", new TreeSet<>(List.of("pg1", "pg3")), 1);
 
-    /** Epoch 4, pg2 the primary, {@code ANY 1} of the others. */
+    /** A topology of epoch 4, with pg2 as the primary and {@code ANY 1} of the other nodes. */
     public static final Topology TOPOLOGY =
             new Topology(new Epoch(4), "pg2", RULE, null, 2, Instant.EPOCH, "switchover");
 

@@ -25,7 +25,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** pg1 is healthy; what is foretold of its death is what comes of it. */
+/** Tests that the forecast for a healthy pg1 matches what happens when pg1 actually dies. */
 class ForecastPropertyTest {
 
     enum Standby {
@@ -35,7 +35,7 @@ class ForecastPropertyTest {
         DOWN
     }
 
-    /** The cluster as it is, and the same once pg1 has died. */
+    /** A cluster configuration that can be built both with pg1 running and after pg1 has died. */
     record Cluster(Map<String, Standby> standbys, String file, boolean held) {
 
         DeciderFixture alive() {
@@ -145,7 +145,10 @@ class ForecastPropertyTest {
         }
     }
 
-    /** Unless somebody wants it so, that nobody follows is worth an alert. */
+    /**
+     * If no standby could replace the primary, that deserves an alert, unless it is due to a hold
+     * or to manual mode.
+     */
     @Property
     void shouldFindThatNobodyFollows(@ForAll("clusters") Cluster cluster) {
         // Given

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** pg1 was the primary of epoch 4, and epoch 5 is open. */
+/** Tests what a decider does next. pg1 was the primary of epoch 4, and epoch 5 is open. */
 class NextStepTest {
 
     private static final Epoch FIVE = new Epoch(5);
@@ -28,7 +28,7 @@ class NextStepTest {
 
     private final DeciderFixture fixture = new DeciderFixture("").whole();
 
-    /** Whatever is proven against anybody: one thing at a time. */
+    /** An open recovery is continued first, even if the primary has been declared failed. */
     @Test
     void shouldCarryOnWhatWasBegunBeforeAnythingElse() {
         // When
@@ -73,7 +73,10 @@ class NextStepTest {
         assertThat(givenUp(readopting(), LONG)).contains("pg1 is lost; another way is legal");
     }
 
-    /** Whoever is revoked so far is enough, or will be: there is nothing to give up. */
+    /**
+     * Before a candidate is chosen, the epoch only needs enough revoked voters, so abandoning it
+     * gains nothing.
+     */
     @Test
     void shouldNotGiveUpAnEpochInWhichNobodyWasChosen() {
         // Given
@@ -83,7 +86,10 @@ class NextStepTest {
         assertThat(givenUp(begun(), LONG)).isEmpty();
     }
 
-    /** H2, H4: less than I3 asks for, so it is tried with this candidate first. */
+    /**
+     * H2, H4: the alternative has fewer voters than I3 requires, so the current candidate is
+     * retried first.
+     */
     @Test
     void shouldTakeTheWayOutOfALostCandidateOnlyAfterItWasInVain() {
         // Given
@@ -96,7 +102,7 @@ class NextStepTest {
                 .contains("pg2 is lost; those that are left meet its rule");
     }
 
-    /** It may have acknowledged alone: nobody else has that. */
+    /** A candidate with n = 0 may have acknowledged commits that no other node has. */
     @Test
     void shouldWaitForACandidateThatNeededNoVoter() {
         // Given
@@ -106,7 +112,7 @@ class NextStepTest {
         assertThat(givenUp(readopting(), LONG, record(0))).isEmpty();
     }
 
-    /** It is unfenced, and may serve on where nobody sees it. */
+    /** The old primary is no longer fenced, and may be serving clients undetected. */
     @Test
     void shouldNotGiveUpAnOldPrimaryThatAcknowledgesAlone() {
         // Given

@@ -12,10 +12,10 @@ import io.pgbaton.events.AlertOpened;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** pg2 takes writes although pg1 is the primary. */
+/** Tests what happens when pg2 accepts writes although pg1 is the primary. */
 class StrayPrimaryTest {
 
-    /** Whoever dials a node of this fixture is refused. */
+    /** Fencing fails because every connection to a node of this fixture is refused. */
     @Test
     void shouldCallAPersonWhereAStrayPrimaryCannotBeFenced() {
         // Given

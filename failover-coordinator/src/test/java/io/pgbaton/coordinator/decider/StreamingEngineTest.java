@@ -44,8 +44,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a decider does first, and what it leaves: r1 is the primary of epoch 1 and refuses whoever
- * dials it, r2 to r4 are its standbys.
+ * Tests the priorities of a decider: what it does first, and what it leaves undone. r1 is the
+ * primary of epoch 1 and refuses all connections. r2 to r4 are its standbys.
  */
 class StreamingEngineTest {
 
@@ -69,7 +69,7 @@ class StreamingEngineTest {
         engine.close();
     }
 
-    /** But for a look at what each node lacks. */
+    /** The decider only runs its readiness check on each node. */
     @Test
     void shouldLeaveAHealthyClusterAlone() {
         // Given
@@ -140,7 +140,10 @@ class StreamingEngineTest {
         assertSealed(2, "r2");
     }
 
-    /** Where all three are asked, one that is cut off convicts; a recovery needs a majority. */
+    /**
+     * With n = 3, one voter that is cut off is enough to declare the primary failed, but a recovery
+     * needs a majority.
+     */
     @Test
     void shouldTouchNothingWhereTooFewVotersAreReachable() {
         // Given
@@ -191,7 +194,7 @@ class StreamingEngineTest {
                 .contains(SwitchoverRequest.State.REFUSED);
     }
 
-    /** r2 and r3 follow nobody, and are not sent anywhere before somebody is primary. */
+    /** r2 and r3 have no upstream server, and are not repointed until there is a primary. */
     @Test
     void shouldBeginNothingElseWhileAJournalStaysOpen() {
         // Given
@@ -242,7 +245,10 @@ class StreamingEngineTest {
         assertThat(dialer.seen()).noneMatch(Statement::changes);
     }
 
-    /** Not even what a person orders: it would be decided by rules that may be overtaken. */
+    /**
+     * Even a forced failover is refused, because it would be based on quorum rules that may be out
+     * of date.
+     */
     @Test
     void shouldBeginNothingOnceTheStoreHasLostData() {
         // Given
@@ -279,7 +285,7 @@ class StreamingEngineTest {
         assertThat(book.open()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
     }
 
-    /** A hold of pgbaton's own: one that a person asked for is that person's to end. */
+    /** The hold is pgbaton's own. An operator's hold would block a forced failover too. */
     @Test
     void shouldFailOverAHeldClusterByOrderOnly() {
         // Given
@@ -341,7 +347,7 @@ class StreamingEngineTest {
                 three.clock());
     }
 
-    /** A commit on r1 waits for so many of its standbys. */
+    /** Stores and returns a topology in which a commit on r1 waits for n standbys. */
     private Topology waitingFor(int n) {
         DurabilityRule rule = new DurabilityRule(Epoch.FIRST, "r1", new TreeSet<>(STANDBYS), n);
         Topology topology = book.topology().orElseThrow().withRule(rule, "a test");
@@ -349,7 +355,10 @@ class StreamingEngineTest {
         return topology;
     }
 
-    /** These are lost with it; the other standbys say that they are cut off. */
+    /**
+     * Simulates the loss of the primary and of the given nodes. The remaining standbys report that
+     * they are cut off.
+     */
     private void primaryDies(String... others) {
         cluster.refuses("r1");
         STANDBYS.forEach(node -> cluster.answers(node, DeciderFixture.cutOff()));
@@ -359,7 +368,7 @@ class StreamingEngineTest {
         }
     }
 
-    /** In an epoch that the store knows nothing of. */
+    /** Reports that the node has promised an epoch that is not in etcd. */
     private void promisedElsewhere(String node) {
         cluster.answers(node, DeciderFixture.promised(DeciderFixture.cutOff(), "9_1"));
     }
@@ -404,7 +413,7 @@ class StreamingEngineTest {
                 receiver, senders, Map.of(), null);
     }
 
-    /** Whether it was sent in a session that is there to change its node. */
+    /** Returns whether the statement was sent in a control session, which may change the node. */
     private static boolean mayChange(Statement statement) {
         return statement.login().applicationName().equals(ControlSession.APPLICATION_NAME);
     }
@@ -429,7 +438,7 @@ class StreamingEngineTest {
         assertThat(book.open()).isEmpty();
     }
 
-    /** Nobody was even dialled. */
+    /** Asserts that no node was contacted at all. */
     private void assertUntouched() {
         assertThat(dialer.seen()).isEmpty();
     }

@@ -74,7 +74,10 @@ class StuckPrimaryTest {
         assertThat(dialled).isEmpty();
     }
 
-    /** It still serves: without its voters nobody could write, and nobody would take over. */
+    /**
+     * The primary still serves clients. If its voters could not reconnect and no failover were
+     * possible, all writes would stop.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldTakeTheVotersFromAPrimaryThatServesOnlyForAFailover(boolean replaceable) {

@@ -61,7 +61,7 @@ class TermTest {
         term.end();
     }
 
-    /** Its predecessor may have died between the seal and the news of it. */
+    /** The previous decider may have died after the seal and before publishing the topology. */
     @Test
     void shouldTellTheSealedTopologyWhenItBegins() {
         // Given

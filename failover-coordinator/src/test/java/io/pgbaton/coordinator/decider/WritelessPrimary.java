@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A {@link DeciderFixture} in which pg1 answers and cannot write, and what the policy makes of it.
+ * A {@link DeciderFixture} in which pg1 responds but cannot write, together with the {@link
+ * PolicySwitchovers} under test.
  */
 public final class WritelessPrimary {
 
@@ -28,7 +29,9 @@ public final class WritelessPrimary {
     private final AtomicLong nanos = new AtomicLong(-5);
 
     /**
-     * @param failover the cluster file's section, in one line
+     * Creates the fixture.
+     *
+     * @param failover the contents of the cluster file's {@code failover} section, on one line
      */
     public WritelessPrimary(String failover) {
         fixture = new DeciderFixture("  failover: { " + failover + " }\n").whole();
@@ -42,12 +45,15 @@ public final class WritelessPrimary {
                         nanos::get);
     }
 
-    /** As long as silence has to last, which is how long a verdict has to stand. */
+    /**
+     * Reports the verdict for {@code failover.silence}, which is how long it must last to trigger a
+     * switchover.
+     */
     public void standsAs(Verdict verdict) {
         lasts(verdict, SILENCE);
     }
 
-    /** Looks twice, that long apart. */
+    /** Reports the verdict twice, with the given time in between. */
     public void lasts(Verdict verdict, Duration time) {
         look(verdict);
         nanos.addAndGet(time.toNanos());

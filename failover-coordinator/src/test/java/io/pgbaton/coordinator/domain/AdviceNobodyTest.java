@@ -7,13 +7,18 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What automation would do where nobody is plainly the next. */
+/**
+ * Tests the advice about what an automatic failover would do when there is no obvious candidate.
+ */
 class AdviceNobodyTest {
 
     private static final List<DurabilityRule> RULES =
             List.of(Fixtures.rule(3, "pg1", 1, "pg2", "pg3"));
 
-    /** Step 0 finds a voter that may be promoted; it has less than one that may not. */
+    /**
+     * The dry check (step 0) finds a promotable voter, but that voter has less WAL than one that is
+     * not promotable.
+     */
     @Test
     void shouldTellThatNobodyWouldBePromoted() {
         // Given
@@ -50,7 +55,7 @@ class AdviceNobodyTest {
                 .containsEntry("pg3", "would follow");
     }
 
-    /** It may not vote, so its log is not compared. */
+    /** The WAL position of a node that is not a voter, or not a standby, is not compared. */
     @Test
     void shouldLeaveOutWhoIsNoVoterOrNoStandby() {
         // Given

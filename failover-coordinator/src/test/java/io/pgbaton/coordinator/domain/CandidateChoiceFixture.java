@@ -7,7 +7,7 @@ import io.pgbaton.cluster.domain.Position;
 import io.pgbaton.cluster.domain.TimelineHistory;
 import java.util.List;
 
-/** Revoked nodes to choose from. */
+/** Creates revoked standbys for tests of the candidate choice. */
 final class CandidateChoiceFixture {
 
     private CandidateChoiceFixture() {}

@@ -17,10 +17,13 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** I3 and I5, whatever was revoked under whatever rules. */
+/**
+ * Tests that the candidate choice satisfies I3 and I5 for arbitrary revoked standbys and quorum
+ * rules.
+ */
 class CandidateChoicePropertyTest {
 
-    /** What became of one standby; null where it was not revoked. */
+    /** The state of one standby, including whether it was revoked. */
     record Standby(
             boolean revoked,
             long epoch,

@@ -24,14 +24,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Who follows pg1 in epoch 5, and under which rule, or why nobody does. There are pg1 to pg4.
+ * Tests which node replaces pg1 in epoch 5 and under which quorum rule, or why none does. The nodes
+ * are pg1 to pg4. The table has these columns:
  *
  * <ul>
- *   <li>cluster: a node's region and priority, or that it may never be promoted
- *   <li>order: what a person asks for ({@code to}) and answers for ({@code without}); none: nobody
- *       ordered it
- *   <li>rules: that in force, and others that count
- *   <li>revoked: each node with the end of its log, and what is odd about it
+ *   <li>cluster: a node's region and priority, or that it is not promotable
+ *   <li>order: the node that an operator requests ({@code to}), or the missing voter that the
+ *       operator takes responsibility for ({@code without}); empty for an automatic failover
+ *   <li>rules: the current quorum rule, followed by other rules that count
+ *   <li>revoked: each revoked node with the end of its WAL, and anything unusual about it
  * </ul>
  */
 class CandidateChoiceTest {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Who could be promoted, before anybody is revoked. */
+/** Tests the prediction of which node could be promoted, before any standby is revoked. */
 class CandidatesTest {
 
     @Test

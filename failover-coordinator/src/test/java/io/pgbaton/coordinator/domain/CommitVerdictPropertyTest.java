@@ -21,13 +21,13 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
-/** What no heartbeat and no stall whatever may bring the judge to. */
+/** Tests which verdicts are ruled out, for arbitrary heartbeat outcomes and replication stalls. */
 class CommitVerdictPropertyTest {
 
     private static final List<String> VANTAGES = List.of("a", "b", "c");
     private static final long SILENCE = 3_000;
 
-    /** What a vantage saw of the primary, and what became of its heartbeats there. */
+    /** One vantage's probe of the primary, and the outcome of its heartbeats there. */
     record Look(
             ProbeOutcome outcome, HeartbeatOutcome heartbeat, long lasted, long epoch, long age) {
 
@@ -40,7 +40,10 @@ class CommitVerdictPropertyTest {
         }
     }
 
-    /** A voter that streams; dry for so long, negative: unreachable. */
+    /**
+     * A generated case. {@code dry} has, for each streaming voter, the milliseconds for which it
+     * has received nothing; a negative value means that it is unreachable.
+     */
     record Situation(int n, List<Long> dry, List<Look> looks) {
 
         ClusterSpec spec() {

@@ -14,13 +14,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * H4: whose log proves that it descends from a candidate, and which rules that leaves to ask for.
+ * Tests H4: which WAL proves that a standby descends from a candidate, and which quorum rules must
+ * then still be satisfied.
  */
 class DescentTest {
 
     private static final Revoked THE_CANDIDATE = at("pg2", 4, "pg2", 2);
 
-    /** Nothing is to be argued away: what was acknowledged under any of them is among R. */
+    /**
+     * No rule needs to be dropped: R has every commit that was acknowledged under any of the rules.
+     */
     @Test
     void shouldAskForAllRulesWhereEnoughAreRevokedForAll() {
         // When
@@ -31,7 +34,10 @@ class DescentTest {
         assertThat(rules).containsExactly(SEALED, OF_PG2);
     }
 
-    /** The second was chosen by enough: it has all that was acknowledged under the first. */
+    /**
+     * The second candidate was chosen with enough revoked voters, so it has every commit that the
+     * first one acknowledged.
+     */
     @Test
     void shouldNotAskForTheRulesOfEpochsBeforeTheOneThatItDescendsFrom() {
         // Given
@@ -45,7 +51,9 @@ class DescentTest {
         assertThat(rules).containsExactly(ofPg4);
     }
 
-    /** pg5 followed pg2, and nobody counts on it; pg3, who does vote, did not. */
+    /**
+     * pg5 followed the candidate pg2, but is not a voter. pg3 is a voter, and did not follow it.
+     */
     @Test
     void shouldNotTakeTheMarkerOfANodeWithoutAVoteForDescent() {
         // Given
@@ -58,7 +66,7 @@ class DescentTest {
         assertThat(rules).containsExactly(SEALED, OF_PG2);
     }
 
-    /** pg2 was the primary of epoch 2 as well: pg3 has been away since. */
+    /** pg2 was also the primary of epoch 2, and pg3 has been down since then. */
     @Test
     void shouldNotTakeTheMarkerOfAnEarlierPrimacyOfTheCandidateForDescent() {
         // Given

@@ -133,7 +133,9 @@ class DryCheckTest {
                                         "has promotable: false")));
     }
 
-    /** A node that no rule names is never chosen, so it is no reason to disturb a primary. */
+    /**
+     * A node that is in no quorum rule is never chosen, so it does not justify fencing the primary.
+     */
     @Test
     void shouldObjectWhenOnlyANonVoterMayBePromoted() {
         // Given
@@ -154,7 +156,7 @@ class DryCheckTest {
                                         "pg4", "is no voter")));
     }
 
-    /** {@code failover.region: same} binds automation, and nobody else. */
+    /** {@code failover.region: same} restricts only automatic failovers. */
     @Test
     void shouldObjectForAutomationAloneWhereNobodyIsAtHome() {
         // Given

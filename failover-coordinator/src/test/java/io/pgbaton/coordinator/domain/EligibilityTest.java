@@ -17,10 +17,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What speaks against a node as the next primary, as a person reads it after the node's name. */
+/**
+ * Tests the reasons why a node cannot become the primary, as they are displayed after the node's
+ * name.
+ */
 class EligibilityTest {
 
-    /** pg1 is the primary, pg3 may never be, and pg4 is in another region. */
+    /**
+     * A cluster in which pg1 is the primary, pg3 is not promotable, and pg4 is in another region.
+     */
     private static final ClusterSpec SPEC =
             FailoverSpecs.with(
                     Fixtures.spec(
@@ -78,7 +83,10 @@ class EligibilityTest {
         assertThat(Eligibility.member("pg2", true, true, Set.of()).objection()).isEmpty();
     }
 
-    /** Logs are compared by what differs first: an LSN of another timeline says nothing. */
+    /**
+     * The reason names the first part of the position that differs, because LSNs on different
+     * timelines are not comparable.
+     */
     @Test
     void shouldTellByWhatANodeIsBehind() {
         assertThat(behind(CandidateChoiceFixture.position(3, 1, 1000)))

@@ -15,8 +15,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * I3, by counting and not by its formula: every rule over up to four voters, beside every other,
- * and every set that may have been revoked.
+ * Tests I3 by enumeration instead of by its formula: every pair of quorum rules with up to four
+ * voters, against every set of revoked voters.
  */
 class EnoughRevokedTest {
 

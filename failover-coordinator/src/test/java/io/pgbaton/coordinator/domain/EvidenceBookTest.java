@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each observation is kept, aged by the clock of whoever holds it, and replaced by a newer one. */
+/**
+ * Tests that each observation is stored, ages on the coordinator's clock, and is replaced by a
+ * newer one.
+ */
 class EvidenceBookTest {
 
     private final TwoClocks clocks = new TwoClocks();
@@ -71,7 +74,7 @@ class EvidenceBookTest {
         assertThat(age).satisfies(about(10_300));
     }
 
-    /** The same observation, pulled again and again from a monitor that hangs, grows old. */
+    /** An observation that is fetched repeatedly from a hanging monitor still ages. */
     @Test
     void shouldAgeAnObservationThatIsToldAgain() {
         // Given

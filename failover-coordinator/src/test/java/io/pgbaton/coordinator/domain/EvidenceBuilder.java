@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds evidence, a sighting at a time; 100 ms old unless told. */
+/** Builds {@link Evidence} one observation at a time. Observations are 100 ms old by default. */
 final class EvidenceBuilder {
 
     private static final Duration AGE = Duration.ofMillis(100);
@@ -22,7 +22,7 @@ final class EvidenceBuilder {
         return state(node, primary(), vantages);
     }
 
-    /** Refused so often, the run being that old. */
+    /** Adds a series of {@code count} refused connections that has lasted for the given time. */
     EvidenceBuilder refused(String node, int count, long lastedMillis, String... vantages) {
         return outcome(node, ProbeOutcome.REFUSED, count, lastedMillis, vantages);
     }
@@ -43,7 +43,10 @@ final class EvidenceBuilder {
         return this;
     }
 
-    /** Missed for so long, the newest run of one outcome being young. */
+    /**
+     * Adds that the node has been missed for the given time, while the latest outcome has only just
+     * begun.
+     */
     EvidenceBuilder missed(
             String node, ProbeOutcome outcome, long missingMillis, String... vantages) {
         for (String vantage : vantages) {
@@ -73,7 +76,7 @@ final class EvidenceBuilder {
         return this;
     }
 
-    /** Makes what was seen of this node so far that old. */
+    /** Sets the age of all observations of this node that were added so far. */
     EvidenceBuilder aged(String node, Duration age) {
         Map<String, Sighting> of = byNode.getOrDefault(node, Map.of());
         List.copyOf(of.values()).forEach(s -> put(s.seen(), age));
@@ -81,7 +84,8 @@ final class EvidenceBuilder {
     }
 
     /**
-     * The heartbeats of these vantages, who saw the node already, end so and have for that long.
+     * Adds a heartbeat outcome, and how long it has lasted, to these vantages' existing
+     * observations of the node.
      */
     EvidenceBuilder heartbeats(
             String node, HeartbeatOutcome outcome, long ageMillis, String... vantages) {
@@ -99,7 +103,7 @@ final class EvidenceBuilder {
         return put(with(known.seen(), heartbeat, known.seen().stalledMillis()), known.age());
     }
 
-    /** The new logins of these vantages, who saw the node already, end so. */
+    /** Adds the outcome of new logins to these vantages' existing observations of the node. */
     EvidenceBuilder logins(String node, NodeObserved.Logins logins, String... vantages) {
         for (String vantage : vantages) {
             Sighting known = Objects.requireNonNull(known(node).get(vantage));
@@ -109,7 +113,10 @@ final class EvidenceBuilder {
         return this;
     }
 
-    /** Nothing has come in at the node for so long, by the word of all that saw it. */
+    /**
+     * Makes all existing observations of the node report that it has received nothing for the given
+     * time.
+     */
     EvidenceBuilder dry(String node, long stalledMillis) {
         for (Sighting known : List.copyOf(known(node).values())) {
             put(with(known.seen(), known.seen().heartbeat(), stalledMillis), known.age());
@@ -117,7 +124,10 @@ final class EvidenceBuilder {
         return this;
     }
 
-    /** One vantage says that nothing has come in at the node for so long; null: it does not say. */
+    /**
+     * Makes one vantage report that the node has received nothing for the given time, or omit that
+     * value if it is null.
+     */
     EvidenceBuilder dry(String node, String vantage, @Nullable Long stalledMillis) {
         Sighting known = known(node).get(vantage);
         if (known == null) {
@@ -218,7 +228,10 @@ final class EvidenceBuilder {
         return state(false, true, null);
     }
 
-    /** A standby whose receiver has this status; null: it has none. */
+    /**
+     * Returns a standby whose WAL receiver has this status, or that has no receiver if the status
+     * is null.
+     */
     static NodeState standby(@Nullable String status, @Nullable Long lastMessageAgeMillis) {
         return state(
                 true,
@@ -229,7 +242,7 @@ final class EvidenceBuilder {
                                 status, "10.0.0.1", 5432, "slot", lastMessageAgeMillis));
     }
 
-    /** A standby that streams, and has replayed what was written so long ago. */
+    /** Returns a streaming standby with the given replay lag. */
     static NodeState late(double lagSeconds) {
         return new NodeState(
                 true,
@@ -250,7 +263,10 @@ final class EvidenceBuilder {
                 lagSeconds);
     }
 
-    /** A standby that streams from there, and hears from it. */
+    /**
+     * Returns a standby that streams from the given address, and has recently received a message
+     * from it.
+     */
     static NodeState streamsFrom(@Nullable String host, int port, String slot) {
         return state(true, false, new NodeState.Receiver("streaming", host, port, slot, 10L));
     }

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A monitor's clock that drifts, or is set. */
+/** Tests the age of observations when a monitor's clock drifts or is adjusted. */
 class EvidenceClockTest {
 
     private final TwoClocks clocks = new TwoClocks();
 
-    /** Quicker by a little is jitter, not a backlog. */
+    /** A slightly shorter delay is jitter, not a backlog that is catching up. */
     @ParameterizedTest
     @CsvSource({"500, true", "501, false"})
     void shouldSettleAnewOnlyAfterALeap(long quicker, boolean trusted) {
@@ -30,7 +30,7 @@ class EvidenceClockTest {
         assertThat(fresh).isEqualTo(trusted);
     }
 
-    /** A monitor's clock that runs fast, as clocks may: 500 millionths. */
+    /** The monitor's clock runs fast by a realistic 500 ppm. */
     @Test
     void shouldNotTakeADriftForALeap() {
         // Given
@@ -46,7 +46,7 @@ class EvidenceClockTest {
         assertThat(trusted[0]).isTrue();
     }
 
-    /** A monitor's clock that runs slow: 100 millionths, for two hours. */
+    /** The monitor's clock runs slow by 100 ppm, for two hours. */
     @Test
     void shouldNotTakeADriftForALag() {
         // Given

@@ -13,12 +13,18 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
-/** A monitor that was asked, and answered: how old its word may be at most. */
+/**
+ * Tests the upper bound on the age of observations that follows from a request to a monitor and its
+ * response.
+ */
 class EvidenceExchangeTest {
 
     private final TwoClocks clocks = new TwoClocks();
 
-    /** Asked at 5000, answered at 5040; its clock showed 4700, the newest sighting is of 4500. */
+    /**
+     * The request is sent at 5000 and answered at 5040. The monitor's clock shows 4700, and its
+     * newest observation is from 4500.
+     */
     @Test
     void shouldTakeAnAnswerForAsOldAsItMayBe() {
         // When
@@ -32,7 +38,7 @@ class EvidenceExchangeTest {
         assertThat(clocks.book.exchanged("b")).isFalse();
     }
 
-    /** It settled on a feed that was late from the beginning. */
+    /** The clock offset was first estimated from a feed that was delayed from the start. */
     @Test
     void shouldTellByAnAnswerThatTheFeedIsLate() {
         // Given

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** One vantage's newest sighting of one node. */
+/** Tests {@link Sighting}, one vantage's newest observation of one node. */
 class EvidenceSightingTest {
 
     private final TwoClocks clocks = new TwoClocks();
@@ -38,7 +38,7 @@ class EvidenceSightingTest {
         assertThat(clocks.book.at(nanos(2000)).of("pg1")).containsOnlyKeys("a");
     }
 
-    /** A monitor of an older version does not tell for how long it has missed the node. */
+    /** An older version of the monitor does not report how long it has missed the node. */
     @Test
     void shouldTakeTheRunOfOneOutcomeForTheTimeMissedWhereNoneIsTold() {
         // Given
@@ -50,7 +50,7 @@ class EvidenceSightingTest {
         assertThat(TwoClocks.of(evidence, "b", "pg1").missing()).isZero();
     }
 
-    /** What is just as old as the moment was seen after it, as far as anybody knows. */
+    /** An observation that is exactly as old as the cutoff counts as made after it. */
     @Test
     void shouldKeepWhatIsAsOldAsTheMoment() {
         // Given

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 
 class EvidenceTest {
 
-    /** A planned switchover leaves a living old primary: it was writable a moment ago. */
+    /**
+     * After a planned switchover the old primary is still running, and was observed as writable a
+     * moment ago.
+     */
     @Test
     void shouldForgetWhatWasSeenOfANodeBeforeAMoment() {
         // Given

@@ -9,7 +9,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a vantage is believed: not before it has settled, not while its feed is late. */
+/**
+ * Tests that a vantage's observations are not trusted until their delay has stabilized, nor while
+ * they arrive late.
+ */
 class EvidenceTrustTest {
 
     private final TwoClocks clocks = new TwoClocks();
@@ -29,7 +32,8 @@ class EvidenceTrustTest {
     }
 
     /**
-     * A coordinator that starts while a feed catches up: an hour of refusals comes in two seconds.
+     * The coordinator starts while the feed is catching up, so an hour of refused probes arrives
+     * within two seconds.
      */
     @Test
     void shouldNotTrustABacklogThatCatchesUp() {
@@ -47,7 +51,10 @@ class EvidenceTrustTest {
         assertThat(trusted[0]).isFalse();
     }
 
-    /** 96 seconds late at first; each arrival comes 400 ms quicker than the one before. */
+    /**
+     * The feed starts 96 seconds late, and each observation's delay is 400 ms shorter than the
+     * previous one's.
+     */
     @Test
     void shouldNotTrustABacklogThatCatchesUpLittleByLittle() {
         // Given
@@ -109,7 +116,10 @@ class EvidenceTrustTest {
         assertThat(age).isEqualTo(Duration.ofMillis(50));
     }
 
-    /** The monitor's queue is always full, or this consumer always behind. */
+    /**
+     * A constant lag arises if the monitor's queue is always full, or this consumer is always
+     * behind.
+     */
     @Test
     void shouldNeverTakeAFeedForFreshThatLagsSteadily() {
         // Given

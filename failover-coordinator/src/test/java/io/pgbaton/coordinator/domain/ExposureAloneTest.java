@@ -13,8 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * At n = 0 a primary that is refused to a majority, by a firewall that rejects, and cut off from
- * its standbys goes on acknowledging to whoever still reaches it.
+ * Tests that a failover at n = 0 is refused while any vantage still reaches the primary. A firewall
+ * may reject connections from most vantages and from the standbys, while the primary keeps
+ * acknowledging commits to the clients that reach it.
  */
 class ExposureAloneTest {
 
@@ -47,7 +48,7 @@ class ExposureAloneTest {
                         });
     }
 
-    /** It is about to serve, alone. */
+    /** A primary that is starting up is about to accept commits without any standby. */
     @Test
     void shouldObjectWhereAVantageIsToldThatItStartsUp() {
         // Given
@@ -69,7 +70,7 @@ class ExposureAloneTest {
         assertThat(veto()).isEmpty();
     }
 
-    /** What was answered before it died is no sign of life. */
+    /** A stale response from before the primary died is not a sign of life. */
     @Test
     void shouldNotObjectOnAccountOfAnAnswerOfBefore() {
         // Given

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whose word counts for the lag at n = 0, and how much is too much. */
+/**
+ * Tests which nodes' WAL positions determine the replication lag at n = 0, and how much lag
+ * prevents a failover.
+ */
 class ExposureBoundsTest {
 
     private final ClusterSpec spec = Fixtures.spec(3);
@@ -21,7 +24,7 @@ class ExposureBoundsTest {
     private final Topology topology = Fixtures.topology(none);
     private final Exposure exposure = new Exposure();
 
-    /** 1 MiB in the fixtures' file. */
+    /** {@code failover.maxLagBytes} is 1 MiB in the fixtures' cluster file. */
     @ParameterizedTest
     @CsvSource({"0/3100000, true", "0/3100001, false"})
     void shouldAllowJustWhatTheFileAllows(String written, boolean allowed) {

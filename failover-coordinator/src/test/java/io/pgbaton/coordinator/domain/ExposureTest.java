@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** With n = 0 a failover goes by the lag that was seen last, 1 MiB in the fixtures' file. */
+/**
+ * Tests that a failover at n = 0 depends on the last observed replication lag. The limit is 1 MiB
+ * in the fixtures' cluster file.
+ */
 class ExposureTest {
 
     private static final String FAR = "0/3200000";
@@ -84,7 +87,9 @@ class ExposureTest {
         assertThat(veto).isPresent();
     }
 
-    /** It may be cut off, and go on acknowledging alone. */
+    /**
+     * A silent primary may only be cut off, and may keep acknowledging commits without any standby.
+     */
     @Test
     void shouldObjectWhereThePrimaryIsOnlySilent() {
         // Given
@@ -98,7 +103,9 @@ class ExposureTest {
         assertThat(veto).isPresent();
     }
 
-    /** Pending counts as well: a walsender may have released by it. */
+    /**
+     * A pending rule with n = 0 counts too, because a walsender may have released commits under it.
+     */
     @Test
     void shouldObjectOnAccountOfOneRuleAmongSeveral() {
         // When

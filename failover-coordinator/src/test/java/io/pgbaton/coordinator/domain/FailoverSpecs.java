@@ -2,7 +2,9 @@ package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
 
-/** A spec with another {@code failover.mode}, or another {@code failover.region}. */
+/**
+ * Copies a {@link ClusterSpec} with a different {@code failover.mode} and {@code failover.region}.
+ */
 final class FailoverSpecs {
 
     private FailoverSpecs() {}

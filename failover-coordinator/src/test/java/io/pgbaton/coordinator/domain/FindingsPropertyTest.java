@@ -24,7 +24,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** No silence: whatever is not as it was declared is found, and nothing else is. */
+/**
+ * Tests that every deviation from the cluster file is reported as a finding, and that nothing else
+ * is.
+ */
 class FindingsPropertyTest {
 
     private static final List<String> VANTAGES = List.of("a", "b", "c");
@@ -52,7 +55,7 @@ class FindingsPropertyTest {
         EVENTS
     }
 
-    /** A cluster whose primary answers, with what is wrong around it. */
+    /** A cluster whose primary responds, with the faults of its other components. */
     record Situation(
             int n,
             List<Standby> standbys,
@@ -121,7 +124,10 @@ class FindingsPropertyTest {
                     missing.contains(Part.RESUME) ? Map.of("main", List.of("orders")) : Map.of());
         }
 
-        /** Otherwise the verdict tells more. */
+        /**
+         * Returns whether the verdict says that the primary serves clients. If not, the verdict is
+         * reported instead of some findings.
+         */
         boolean serves() {
             return Judge.judge(spec(), topology(), evidence()).verdict().serves();
         }

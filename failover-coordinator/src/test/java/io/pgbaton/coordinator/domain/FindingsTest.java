@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a person reads of pg1 and its standbys pg2 and pg3, under {@code ANY 1}. */
+/** Tests the texts of the findings about pg1 and its standbys pg2 and pg3, under {@code ANY 1}. */
 class FindingsTest {
 
     private static final String[] ALL = {"a", "b", "c"};
@@ -58,7 +58,7 @@ class FindingsTest {
         assertThat(found.text()).isEqualTo("no write goes through: pg1 answers, and wraparound");
     }
 
-    /** Clients have roles and tables of their own. */
+    /** Clients use their own roles and tables, so their writes may still succeed. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -90,7 +90,7 @@ class FindingsTest {
                         });
     }
 
-    /** It is alive, and whoever is connected may write. */
+    /** The primary is running, and connected clients may still be able to write. */
     @Test
     void shouldNotKnowOfWritesWhereTheHealthMonitorsAreKeptOut() {
         // Given
@@ -103,7 +103,10 @@ class FindingsTest {
         assertThat(found.text()).startsWith("whether clients can write to pg1 is not known");
     }
 
-    /** The age of the newest write says how late it is: on a primary that takes none it grows. */
+    /**
+     * Lag is measured as the age of the newest replayed write, so it also grows while the primary
+     * accepts no writes.
+     */
     @Test
     void shouldNotCallAStandbyLateWhileNothingIsWritten() {
         // Given
@@ -120,7 +123,7 @@ class FindingsTest {
         assertThat(found).extracting(Finding::kind).doesNotContain(Kind.STANDBY_BEHIND);
     }
 
-    /** The refusal or the failover tells it. */
+    /** A dead primary is reported by the refusal or by the failover. */
     @Test
     void shouldLeaveADeadPrimaryToTheVerdict() {
         // Given

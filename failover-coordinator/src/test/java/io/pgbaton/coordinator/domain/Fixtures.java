@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** A cluster pg1..pgN with pg1 as its primary. */
+/** Creates test data for a cluster with the nodes pg1 to pgN, in which pg1 is the primary. */
 final class Fixtures {
 
     static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
@@ -40,7 +40,10 @@ final class Fixtures {
         return spec(List.of(nodes));
     }
 
-    /** So many nodes, of which these may never be promoted. */
+    /**
+     * Returns a cluster with the given number of nodes, in which the named nodes are not
+     * promotable.
+     */
     static ClusterSpec specNeverPromoting(int nodes, String... never) {
         return spec(
                 IntStream.rangeClosed(1, nodes)
@@ -76,7 +79,7 @@ final class Fixtures {
                 List.of());
     }
 
-    /** This spec, but any node may be copied anew without a question. */
+    /** Returns a copy of the spec with {@code rejoin.reclone: automatic}. */
     static ClusterSpec recloning(ClusterSpec spec) {
         return new ClusterSpec(
                 spec.name(),
@@ -91,7 +94,7 @@ final class Fixtures {
                 spec.pools());
     }
 
-    /** This spec with another {@code durability}. */
+    /** Returns a copy of the spec with different {@code durability} settings. */
     static ClusterSpec asking(ClusterSpec spec, int n, ClusterSpec.WhenShort whenShort) {
         return new ClusterSpec(
                 spec.name(),
@@ -110,7 +113,7 @@ final class Fixtures {
         return new DurabilityRule(new Epoch(epoch), primary, new TreeSet<>(List.of(voters)), n);
     }
 
-    /** {@code ANY n} of all standbys, in epoch 3. */
+    /** Returns a topology of epoch 3 with {@code ANY n} of all standbys. */
     static Topology topology(int nodes, int n) {
         List<String> voters = new ArrayList<>();
         IntStream.rangeClosed(2, nodes).forEach(i -> voters.add("pg" + i));

@@ -20,7 +20,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Each check of an order's report, as a person reads it. pg1 is dead, pg2 and pg3 answer. */
+/**
+ * Tests the text of each pre-flight check of a forced failover. pg1 is dead, and pg2 and pg3
+ * respond.
+ */
 class ForceChecksTest {
 
     private final Topology topology = Fixtures.topology(3, 1);
@@ -35,7 +38,9 @@ class ForceChecksTest {
     private FailoverRequest order =
             FailoverRequest.look("1", "ann", "it burns", null, false, Fixtures.NOW);
 
-    /** Somebody looks only: there is nothing yet that he would have accepted. */
+    /**
+     * In a dry run the operator has not accepted anything yet, so the check "accepted" is absent.
+     */
     @Test
     void shouldTellWhatWasFound() {
         // When
@@ -121,7 +126,10 @@ class ForceChecksTest {
                 .isEqualTo("epoch 4 is in READOPTING and is abandoned for a new one");
     }
 
-    /** It could go on with its own voters, whether those of the old primary are enough or not. */
+    /**
+     * The candidate could commit with its own voters, whether or not enough of the old primary's
+     * voters are reachable.
+     */
     @Test
     void shouldAskWhetherTheChosenOneIsDownThoughNobodyIsMissing() {
         // Given
@@ -136,7 +144,7 @@ class ForceChecksTest {
                 .containsExactly(tuple("down pg4", false));
     }
 
-    /** A switchover is the way while all is well; not while a journal is open. */
+    /** A switchover is the right advice for a healthy primary, but not while a journal is open. */
     @Test
     void shouldPointToTheSwitchoverOnlyWhereNothingIsOpen() {
         // Given
@@ -159,7 +167,10 @@ class ForceChecksTest {
         assertThat(report().to()).isNull();
     }
 
-    /** Without a voter's word any standby's log counts, with all of them only the voters'. */
+    /**
+     * If a voter is missing, every standby's WAL position is compared. Otherwise only the voters'
+     * positions are.
+     */
     @Test
     void shouldCompareWithANonVoterOnlyWhereAVoterIsMissing() {
         // Given

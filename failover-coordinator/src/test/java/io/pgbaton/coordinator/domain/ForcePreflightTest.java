@@ -22,7 +22,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** {@code ANY 1 (pg2,pg3)} on pg1, which is dead; pg2 answers, pg3 is missing. */
+/**
+ * Tests the pre-flight checks of a forced failover. pg1 has the rule {@code ANY 1 (pg2,pg3)} and is
+ * dead. pg2 responds, and pg3 is missing.
+ */
 class ForcePreflightTest {
 
     private final ClusterSpec spec = Fixtures.spec(3);
@@ -86,7 +89,7 @@ class ForcePreflightTest {
         assertThat(objection("primary")).contains("use pgbaton switchover");
     }
 
-    /** With pg3 it may go on: there would be two primaries. */
+    /** The old primary could keep committing with pg3, and there would be two primaries. */
     @Test
     void shouldRefuseWhileThePrimaryLivesAndAVoterIsMissing() {
         // Given

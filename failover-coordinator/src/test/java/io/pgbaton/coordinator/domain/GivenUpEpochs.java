@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Epochs that were given up, after epoch 3 of pg1, and the logs that are found after them. */
+/**
+ * Creates records of epochs that were abandoned after pg1's epoch 3, and the WAL positions that
+ * standbys have afterwards.
+ */
 final class GivenUpEpochs {
 
     static final DurabilityRule SEALED = Fixtures.rule(3, "pg1", 1, "pg2", "pg3");
@@ -52,7 +55,7 @@ final class GivenUpEpochs {
                 new Epoch(epoch), 7, Journal.Kind.FAILOVER, "pg1", "dead", Instant.EPOCH);
     }
 
-    /** A log with this newest marker, on this timeline. */
+    /** Returns a revoked standby whose WAL has the given newest marker and timeline. */
     static Revoked at(String node, int marker, String marked, int timeline) {
         return CandidateChoiceFixture.revoked(
                 node,

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The line left timeline 1 at 0/500 and timeline 2 at 0/900; epoch 3 was a re-adoption. */
+/**
+ * Tests the comparison of a held standby's WAL with the primary's. The primary's history left
+ * timeline 1 at 0/500 and timeline 2 at 0/900, and epoch 3 was a re-adoption.
+ */
 class HeldLogTest {
 
     private static final List<Marker> MARKERS =

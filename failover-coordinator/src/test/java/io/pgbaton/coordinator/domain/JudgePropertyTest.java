@@ -22,13 +22,15 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** What no evidence whatever may bring the judge to do. */
+/**
+ * Tests the conditions under which a primary must never be declared failed, for arbitrary evidence.
+ */
 class JudgePropertyTest {
 
     private static final List<String> VANTAGES = List.of("a", "b", "c", "d", "e", "x");
     private static final Duration FRESH = Duration.ofMillis(100);
 
-    /** What a vantage saw of the primary. */
+    /** One vantage's observation of the primary. */
     record Look(
             String vantage, ProbeOutcome outcome, int count, long lasted, Long missing, long age) {}
 
@@ -39,7 +41,7 @@ class JudgePropertyTest {
         STALE_CUT_OFF
     }
 
-    /** A cluster with what is seen of it. */
+    /** A generated cluster and its observations. */
     record Situation(int named, int n, List<Voter> voters, boolean pending, List<Look> looks) {
 
         ClusterSpec spec() {
@@ -131,7 +133,7 @@ class JudgePropertyTest {
         }
     }
 
-    /** And it does convict where all that is asked for is there. */
+    /** The converse: the primary is declared failed when all the required evidence is present. */
     @Property
     void shouldConvictOnFullEvidence(@ForAll("situations") Situation situation) {
         // Given
@@ -232,7 +234,8 @@ class JudgePropertyTest {
         Arbitrary<Look> look =
                 Combinators.combine(
                                 Arbitraries.of(VANTAGES),
-                                // Mostly failing, or hardly a situation would convict.
+                                // Most probes fail, because otherwise hardly any case would declare
+                                // the primary failed.
                                 Arbitraries.frequencyOf(
                                         net.jqwik.api.Tuple.of(
                                                 6, Arbitraries.of(ProbeOutcome.REFUSED)),

@@ -22,14 +22,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The verdict on pg1 by what the vantages a, b and c see of four nodes.
+ * Tests the verdict on pg1 for the observations of four nodes from the vantages a, b and c. The
+ * table uses this notation:
  *
  * <ul>
- *   <li>pg1: what vantages are told, how often and for how many milliseconds, and what becomes of
- *       their heartbeats; {@code missed}: for how long in all, the newest run being young
- *   <li>the others: what each says of itself, {@code ~} for how long nothing has come in there
- *   <li>rules: that in force, and a pending one; none: {@code ANY 1 (pg2, pg3)}
- *   <li>{@code @}: so old is that word; of others than a, b and c it is their own
+ *   <li>pg1: the vantages, their probe outcome, how often and for how many milliseconds it has
+ *       occurred, and the outcome of their heartbeats. {@code missed} gives the total time of all
+ *       failed probes, while the latest outcome has only just begun
+ *   <li>the others: the state that each node reports. {@code ~} gives the time for which the node
+ *       has received nothing
+ *   <li>rules: the current quorum rule, and optionally a pending one; {@code ANY 1 (pg2, pg3)} if
+ *       empty
+ *   <li>{@code @}: the age of the node's observations in milliseconds
  * </ul>
  */
 class JudgeTest {
@@ -241,7 +245,7 @@ class JudgeTest {
                 : told + "; unread: " + new TreeSet<>(judgement.unread());
     }
 
-    /** The primary is on timeline 2. */
+    /** Returns a topology with these rules, in which the primary is on timeline 2. */
     private static Topology topology(@Nullable String rules) {
         List<DurabilityRule> all =
                 Arrays.stream((rules == null ? "1 of pg2 pg3" : rules).split("; "))

@@ -4,12 +4,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Verdicts as a judge would give them, for tests of those who act on them. */
+/** Creates {@link Judgement}s for tests of the code that acts on them. */
 public final class Judgements {
 
     private Judgements() {}
 
-    /** One that nothing is proven in but the verdict itself, and that asks for nothing. */
+    /**
+     * Returns a judgement with only a verdict and a reason: it has no evidence, and requests no
+     * redial.
+     */
     public static Judgement of(Verdict verdict, String reason) {
         return new Judgement(verdict, Map.of(), reason, List.of(), false, false, Set.of());
     }

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** I13: pg1 wrote to 1000, pg2 to 2000, pg3 was promoted at 2000 and has no marker yet. */
+/**
+ * Tests whether a standby's WAL is part of the primary's WAL history (I13). pg1 wrote up to 1000
+ * and pg2 up to 2000. pg3 was promoted at 2000, and has no marker yet.
+ */
 class LineTest {
 
     private static final Marker FIRST = new Marker(new Epoch(1), "pg1", new Lsn(100));
@@ -42,7 +45,7 @@ class LineTest {
         assertThat(held).isEqualTo(holds);
     }
 
-    /** It was away during the second epoch: all that it has is a prefix. */
+    /** The standby was down during the second epoch, so its WAL is a prefix of the history. */
     @ParameterizedTest
     @CsvSource({"900, true", "1000, true", "1001, false"})
     void shouldHoldWhoStoppedBeforeAnEarlierFork(long end, boolean holds) {
@@ -68,7 +71,10 @@ class LineTest {
         assertThat(held).isTrue();
     }
 
-    /** V11: the same timeline number, the same length, another life. */
+    /**
+     * V11: the timeline number and the length are the same, but the WAL comes from a different
+     * promotion.
+     */
     @ParameterizedTest
     @CsvSource({"2, pg4, 1010", "2, pg2, 1011", "3, pg2, 1010"})
     void shouldNotHoldTheSameTimelineUnderAnotherMarker(long epoch, String node, long markedAt) {
@@ -96,7 +102,10 @@ class LineTest {
         assertThat(held).isFalse();
     }
 
-    /** Cut off after the second epoch's marker was placed and before its row was written. */
+    /**
+     * The WAL ends after the second epoch's timeline switch, and before the row of that epoch's
+     * marker.
+     */
     @ParameterizedTest
     @CsvSource({"1001", "1010", "1011"})
     void shouldNotHoldALogThatEndsBeforeTheMarkerOfItsPromotion(long end) {
@@ -110,7 +119,10 @@ class LineTest {
         assertThat(held).isFalse();
     }
 
-    /** A marker without a switch: pg1 was re-adopted, and wrote it at 500. */
+    /**
+     * A re-adoption has a marker but no timeline switch: pg1 was re-adopted, and wrote its marker
+     * at 500.
+     */
     @ParameterizedTest
     @CsvSource({"1, pg1, 100, 500, true", "1, pg1, 100, 501, false", "2, pg1, 500, 501, true"})
     void shouldHoldALogAtAReadoptionsMarkerOnlyWithItsRow(
@@ -130,7 +142,10 @@ class LineTest {
         assertThat(held).isEqualTo(holds);
     }
 
-    /** The old primary wrote on: its log is past the point where its timeline was left. */
+    /**
+     * The WAL extends well past the second epoch's marker position, but does not contain that
+     * marker.
+     */
     @Test
     void shouldNotHoldALogWithoutAMarkerThatItMustHave() {
         // Given

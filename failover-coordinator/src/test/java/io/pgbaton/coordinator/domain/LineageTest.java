@@ -13,8 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * I13: pg2 was chosen with whole records up to 1000, was killed in mid-promotion once, and switched
- * timelines at 1050; it has flushed up to 2000.
+ * Tests which standbys may follow a promoted candidate (I13). pg2 was chosen with complete records
+ * up to 1000, was killed in mid-promotion once, and switched timelines at 1050. It has flushed up
+ * to 2000.
  */
 class LineageTest {
 
@@ -28,7 +29,7 @@ class LineageTest {
 
     private final Lineage lineage = new Lineage(SHARED, OWN);
 
-    /** What comes after it on the old timeline may be pg2's own [T10]. */
+    /** Past the fork, pg2's WAL on the old timeline may have been written by pg2 itself [T10]. */
     @ParameterizedTest
     @CsvSource({"1000, true", "1001, false", "1050, false"})
     void shouldHoldWhoStayedOnTheOldTimelineUpToTheForkOnly(long end, boolean holds) {
@@ -57,7 +58,10 @@ class LineageTest {
         assertThat(lineage.covers(log)).isEqualTo(covers);
     }
 
-    /** Past the switch and short of the marker nobody can tell whose line it is [V11]. */
+    /**
+     * Between the timeline switch and the marker, the WAL does not show which node was promoted
+     * [V11].
+     */
     @Test
     void shouldKnowThatAnUnmarkedSwitchIsNotHeld() {
         // Given
@@ -71,7 +75,10 @@ class LineageTest {
         assertThat(lineage.covers(log)).isTrue();
     }
 
-    /** Nobody can have followed it when it was promoted just now. */
+    /**
+     * Immediately after the promotion no standby can have followed yet, so only the history up to
+     * the fork is known.
+     */
     @Test
     void shouldNotJudgeAFollowersLogByTheForkAlone() {
         // Given

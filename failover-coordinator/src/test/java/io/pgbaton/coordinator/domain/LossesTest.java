@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is known of each node's log. */
+/** Tests what the report of a forced failover shows about each node's WAL position. */
 class LossesTest {
 
     private final EvidenceBuilder seen = new EvidenceBuilder();
@@ -67,7 +67,7 @@ class LossesTest {
         assertThat(losses().seenPast(null)).isNull();
     }
 
-    /** What it says now counts, not what it had said before. */
+    /** A node's current position takes precedence over one that it reported earlier. */
     @Test
     void shouldGoByTheNewestWordOfANode() {
         // Given

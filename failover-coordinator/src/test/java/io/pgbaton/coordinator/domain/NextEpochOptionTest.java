@@ -17,14 +17,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** pg1 was the primary of epoch 3, pg2 is the candidate of epoch 4, pg3 its rule's voter. */
+/**
+ * Tests when an open epoch is worth abandoning. pg1 was the primary of epoch 3, pg2 is the
+ * candidate of epoch 4, and pg3 is the voter in pg2's rule.
+ */
 class NextEpochOptionTest {
 
     private static final DurabilityRule RULE = Fixtures.rule(4, "pg2", 1, "pg3");
 
     private final EvidenceBuilder seen = new EvidenceBuilder();
 
-    /** H2, H4: whoever is left meets its rule, and shows what became of it. */
+    /**
+     * H2, H4: the remaining nodes satisfy the candidate's rule, so their WAL shows whether it
+     * acknowledged anything.
+     */
     @Test
     void shouldGiveUpALostCandidateWhoseVotersAreThere() {
         // Given
@@ -35,7 +41,7 @@ class NextEpochOptionTest {
         assertThat(of(RULE, RecoveryPhase.SEALING)).hasValueSatisfying(says("pg2 is lost"));
     }
 
-    /** H7: it was killed in mid-promotion, and writes on the old timeline. */
+    /** H7: the candidate was killed in mid-promotion, and is writable on the old timeline. */
     @Test
     void shouldGiveUpACandidateThatWritesOnTheOldTimeline() {
         // Given
@@ -47,7 +53,10 @@ class NextEpochOptionTest {
                 .hasValueSatisfying(says("pg2 was killed in mid-promotion"));
     }
 
-    /** Somebody has rebuilt it as a standby of another line: it takes no writes, and will not. */
+    /**
+     * The candidate was rebuilt as a standby of another WAL history, so it will never accept
+     * writes.
+     */
     @Test
     void shouldGiveUpACandidateThatIsAStandbyOnANewerTimeline() {
         // Given
@@ -68,7 +77,7 @@ class NextEpochOptionTest {
         assertThat(of(Fixtures.rule(4, "pg2", 1, "pg3", "pg4"), RecoveryPhase.SEALING)).isEmpty();
     }
 
-    /** H3 */
+    /** Covers dead end H3. */
     @Test
     void shouldTryAnotherRuleWhereTheVotersOfAPromotedCandidateAreLost() {
         // Given
@@ -94,7 +103,7 @@ class NextEpochOptionTest {
         assertThat(of(RULE, RecoveryPhase.SEALING)).isEmpty();
     }
 
-    /** H9: it lets no standby in, and the old primary stands where it was left. */
+    /** H9: the candidate rejects every standby, and the old primary is unchanged. */
     @Test
     void shouldGiveTheRoleBackFromACandidateThatNobodyFollows() {
         // Given
@@ -112,7 +121,10 @@ class NextEpochOptionTest {
         assertThat(back(rule, RecoveryPhase.PROMOTING)).isEmpty();
     }
 
-    /** H9: whoever follows may have acknowledged, and whoever is not heard may follow. */
+    /**
+     * H9: a standby that follows the candidate may have acknowledged commits, and an unreachable
+     * one may be following it.
+     */
     @Test
     void shouldNotTakeTheRoleFromACandidateThatSomebodyMayFollow() {
         // Given
@@ -129,7 +141,7 @@ class NextEpochOptionTest {
         assertThat(back(rule, RecoveryPhase.SEALING)).isEmpty();
     }
 
-    /** It may have acknowledged alone. */
+    /** A candidate with n = 0 may have acknowledged commits without any standby. */
     @Test
     void shouldWaitForACandidateThatNeedsNoAcknowledgement() {
         // Given
@@ -139,7 +151,10 @@ class NextEpochOptionTest {
         assertThat(of(Fixtures.rule(4, "pg2", 0, "pg3"), RecoveryPhase.SEALING)).isEmpty();
     }
 
-    /** An order is for one epoch; another one may be given. */
+    /**
+     * A forced failover applies to one epoch. To abandon that epoch, the operator makes another
+     * request.
+     */
     @Test
     void shouldNotGiveUpWhatSomebodyOrdered() {
         // Given

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds what the nodes pg1 (the primary), pg2 and pg3 would meet at their next start. */
+/** Builds the configuration with which pg1 (the primary), pg2 and pg3 would start next time. */
 public final class NextStarts {
 
     private static final Map<String, String> USUAL =
@@ -43,7 +43,7 @@ public final class NextStarts {
         }
     }
 
-    /** Changes a setting in the files of these nodes. */
+    /** Changes a setting in the configuration files of these nodes. */
     public NextStarts configure(String name, String value, String... of) {
         for (String node : of) {
             nodes.computeIfPresent(
@@ -53,14 +53,16 @@ public final class NextStarts {
         return this;
     }
 
-    /** Has a node run with its files' values. */
+    /**
+     * Simulates a restart, after which the node runs with the values in its configuration files.
+     */
     NextStarts restarted(String node) {
         nodes.computeIfPresent(
                 node, (_, s) -> with(s, s.configured(), s.configured(), s.dataAsOf()));
         return this;
     }
 
-    /** Has a standby's replay stand before the primary's start. */
+    /** Sets a standby's replay position to a time before the primary's last start. */
     NextStarts delayed(String node) {
         nodes.computeIfPresent(
                 node, (_, s) -> with(s, s.running(), s.configured(), STARTED.minusSeconds(1)));

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What nodes say of themselves, with logs that end somewhere. */
+/** Creates {@link NodeState}s with a given WAL end position. */
 final class NodeStates {
 
     private NodeStates() {}
@@ -14,12 +14,12 @@ final class NodeStates {
         return state(false, end, null, List.of(), List.of(senders));
     }
 
-    /** Its receiver is gone. */
+    /** Returns a standby without a WAL receiver. */
     static NodeState alone(String end) {
         return state(true, end, null, List.of(), List.of());
     }
 
-    /** It streams from pg1 through the slot of epoch 3. */
+    /** Returns a standby that streams from pg1 through its slot of epoch 3. */
     static NodeState following(String node, String end, String... pendingRestart) {
         return state(
                 true,
@@ -33,7 +33,7 @@ final class NodeStates {
         return new NodeState.Sender(node, "streaming", "quorum", null, lagBytes);
     }
 
-    /** A standby that has promised this; null: nothing. */
+    /** Returns a standby with this promise, or with none if it is null. */
     static NodeState promised(@Nullable String promise) {
         return new NodeState(
                 true, 1, null, "0/5", "0/5", false, false, "", promise, "7000", 170011, List.of(),

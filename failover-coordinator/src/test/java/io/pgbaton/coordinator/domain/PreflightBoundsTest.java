@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How far a switchover's candidate may be behind, and what the report says where all is well. */
+/**
+ * Tests how far a switchover's candidate may lag, and the pre-flight report of a healthy cluster.
+ */
 class PreflightBoundsTest {
 
     private static final long RECEIVED = 0x3000000L;
@@ -54,7 +56,10 @@ class PreflightBoundsTest {
         assertThat(objection("pg2")).isEqualTo("none");
     }
 
-    /** After a restart it has received nothing yet, and replays what it had. */
+    /**
+     * After a restart, a standby replays its local WAL, so its replay position can be ahead of what
+     * it has received.
+     */
     @Test
     void shouldNotCountABacklogThatIsNone() {
         // Given

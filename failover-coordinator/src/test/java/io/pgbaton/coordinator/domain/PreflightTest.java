@@ -147,7 +147,7 @@ class PreflightTest {
         assertThat(objection("hold", "pg2")).contains("ann: disk swap");
     }
 
-    /** A host has to be drained, also soon after a failover. */
+    /** An operator may need to move the primary off a host soon after a failover. */
     @Test
     void shouldPassTheHoldThatAFailoverLeft() {
         // Given
@@ -175,7 +175,10 @@ class PreflightTest {
         assertThat(objection("voters", "pg2")).contains("pg3=is unreachable");
     }
 
-    /** Seen in a lab: pg1 came back from epoch 2 while pg2 handed over to its only voter. */
+    /**
+     * This happened in the lab: pg1 was still rejoining after epoch 2 while pg2 switched over to
+     * its only voter.
+     */
     @Test
     void shouldRefuseWhoWouldHaveNobodyToAcknowledge() {
         // Given
@@ -222,7 +225,10 @@ class PreflightTest {
         assertThat(objection("pool rw", "pg2")).contains("does not answer");
     }
 
-    /** Clients of a PgBouncer before it would wait for what nobody can tell it. */
+    /**
+     * Clients of a PgBouncer in front of that pgpool would wait, because the pgpool could not be
+     * rerouted.
+     */
     @Test
     void shouldRefuseAPgpoolThatIsSeenNotToAnswer() {
         // Given
@@ -249,7 +255,9 @@ class PreflightTest {
                 .matches(check -> check.detail().contains("not seen"));
     }
 
-    /** Both sides of a move are changed, and every voter is revoked. */
+    /**
+     * A switchover changes settings on both the old and the new primary, and revokes every voter.
+     */
     @Test
     void shouldRefuseWhereANodeCannotBeChanged() {
         // Given
@@ -277,7 +285,7 @@ class PreflightTest {
                 .anyMatch(check -> check.detail().equals("pg3: keeps WAL"));
     }
 
-    /** It is no objection, and no word of praise either. */
+    /** What only the switchover itself can verify is reported as unknown, and does not block it. */
     @Test
     void shouldSayWhatOnlyTheMoveItselfShows() {
         // Given

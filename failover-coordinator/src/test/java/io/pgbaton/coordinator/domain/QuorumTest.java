@@ -56,7 +56,8 @@ class QuorumTest {
     }
 
     /**
-     * V7: whatever became of it, clients may have committed under an unsealed candidate's names.
+     * V7: whatever the epoch's outcome, clients may have committed under the rule of an unsealed
+     * candidate.
      */
     @ParameterizedTest
     @EnumSource(names = "SEALED", mode = EnumSource.Mode.EXCLUDE)

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A stuck primary is convicted only after its voters dialled afresh in vain. */
+/**
+ * Tests that a stuck primary is declared failed only after its voters have reconnected without
+ * effect.
+ */
 class RedialingTest {
 
     private static final Duration SILENCE = Duration.ofSeconds(3);
@@ -18,7 +21,7 @@ class RedialingTest {
     private static final Set<String> BOTH = Set.of("pg2", "pg3");
     private static final Judgement ASKED = judgement(true);
 
-    /** A monotonic clock begins anywhere. */
+    /** The time of the redial. It is negative because a monotonic clock can have any origin. */
     private static final long TOLD = -Duration.ofHours(7).toNanos();
 
     private static Judgement judgement(boolean redial) {
@@ -34,7 +37,7 @@ class RedialingTest {
         return new Redialing.Done(took, Map.of(), TOLD);
     }
 
-    /** So long after they were told. */
+    /** Returns the clock's value at the given time after the redial. */
     private static long after(long millis) {
         return TOLD + Duration.ofMillis(millis).toNanos();
     }
@@ -52,7 +55,7 @@ class RedialingTest {
         assertThat(done(BOTH).due(ASKED, SILENCE, after(9_000))).isTrue();
     }
 
-    /** Each of them breaks the streams that clients' commits wait for. */
+    /** Every redial interrupts the replication streams for which clients' commits wait. */
     @Test
     void shouldRestLongerWhereOnlyNewLoginsFail() {
         // Given
@@ -88,7 +91,7 @@ class RedialingTest {
                 .isFalse();
     }
 
-    /** Something came through after the redial: it is stuck anew. */
+    /** A commit succeeded after the redial, so the current stall is a new one. */
     @Test
     void shouldNotConvictWhenSomethingCameThroughSince() {
         assertThat(done(BOTH).convicts(stuckFor(4_000), ANY_ONE, SILENCE, after(4_000))).isTrue();
@@ -109,7 +112,10 @@ class RedialingTest {
         }
     }
 
-    /** Voters that store no setting may be what is stuck; and none of them could be promoted. */
+    /**
+     * Voters that cannot store a setting may themselves be the cause of the stall, and none of them
+     * could be promoted.
+     */
     @Test
     void shouldNotConvictWhenTooFewVotersDidAsTold() {
         // Given

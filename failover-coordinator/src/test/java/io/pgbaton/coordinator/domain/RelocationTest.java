@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The primary pg1 is at 10.0.0.1 now, and was at 10.0.9.1. */
+/**
+ * Tests the order in which standbys reconnect after the primary pg1 has moved from 10.0.9.1 to
+ * 10.0.0.1.
+ */
 class RelocationTest {
 
     private static final ClusterSpec SPEC = Fixtures.spec(3);

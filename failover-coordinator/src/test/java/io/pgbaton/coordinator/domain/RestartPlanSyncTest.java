@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When pg2 is in sync with pg1, so that another node may be taken out. */
+/**
+ * Tests when pg2 counts as in sync with pg1, which allows a rolling restart to stop another node.
+ */
 class RestartPlanSyncTest {
 
     private static final String SLOT = "pgbaton_3_pg2";
@@ -128,7 +130,10 @@ class RestartPlanSyncTest {
         assertThat(notInSync()).isEmpty();
     }
 
-    /** It is told what keeps it out of sync first. */
+    /**
+     * If the node is out of sync and also has a pending restart, being out of sync is reported
+     * first.
+     */
     @Test
     void shouldNotBeBackBeforeItIsInSync() {
         // Given

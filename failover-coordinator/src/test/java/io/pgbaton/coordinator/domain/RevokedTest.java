@@ -15,7 +15,7 @@ class RevokedTest {
 
     private static final Marker MARKER = new Marker(new Epoch(1), "pg1", new Lsn(100));
 
-    /** The promoted node left the line at 2000, where its own last whole record ends. */
+    /** The promoted node switched timelines at 2000, where its last complete record ends. */
     @ParameterizedTest
     @CsvSource({
         "2000, 2000, true",

@@ -18,12 +18,15 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** I2 over all situations of up to five standbys. */
+/** Tests that rule changes satisfy I2 in arbitrary clusters with up to five standbys. */
 class RulePlanPropertyTest {
 
     private static final List<String> STANDBYS = List.of("pg2", "pg3", "pg4", "pg5", "pg6");
 
-    /** A spec, a rule in force, who streams, who is gone for long, who applies with a delay. */
+    /**
+     * A generated case: a spec, the current rule, and the standbys that are streaming, are gone, or
+     * apply WAL with a delay.
+     */
     record Situation(
             ClusterSpec spec,
             DurabilityRule rule,
@@ -79,9 +82,10 @@ class RulePlanPropertyTest {
     private static final int FEWEST = 0;
 
     /**
-     * Each walsender decides by the names that it has loaded, over all whose walsenders have found
-     * themselves named: in the middle of a change n of either rule, of the voters of both, may
-     * acknowledge. A recovery has to satisfy both rules then, and must meet them.
+     * Each walsender uses the n that it has loaded, and counts all walsenders that have found their
+     * standby in their own loaded list. During a change, a commit may therefore be acknowledged by
+     * either rule's n of the voters of both rules. A recovery must satisfy both rules at that time,
+     * and must overlap every such set.
      */
     @Property
     void shouldMeetInEachRecoveryWhoeverCanAcknowledgeInTheMiddleOfAChange(
@@ -134,7 +138,7 @@ class RulePlanPropertyTest {
                 });
     }
 
-    /** Nothing goes to and fro while nothing changes around it. */
+    /** The rule does not oscillate while the cluster's state is unchanged. */
     @Property
     void shouldComeToAnEnd(@ForAll("situations") Situation situation) {
         // Given
@@ -159,7 +163,10 @@ class RulePlanPropertyTest {
         assertThat(end.rule().voters()).containsAll(wanted);
     }
 
-    /** {@code block}: what the file asks for is not given up because somebody is away. */
+    /**
+     * With {@code whenShort: block}, n is not lowered below the cluster file's value because a
+     * standby is down.
+     */
     @Property
     void shouldNeverAskForFewerThanTheFileWhereWritesAreToWait(
             @ForAll("situations") Situation situation) {
@@ -197,7 +204,7 @@ class RulePlanPropertyTest {
         return sets;
     }
 
-    /** The counterexample that makes a change of both at once forbidden. */
+    /** This counterexample is the reason why one step must not change both the voters and n. */
     @net.jqwik.api.Example
     void shouldNotMeetWhereBothAreChangedAtOnce() {
         // Given
@@ -208,7 +215,8 @@ class RulePlanPropertyTest {
         boolean proofWithoutTheFourth =
                 Quorum.enough(List.of(before, after), Arrays.asList("pg2", "pg3"));
 
-        // Then: pg4 alone may have acknowledged, by n of the one and the voters of the other.
+        // Then: pg4 alone may have acknowledged, with the n of one rule and the voters of the
+        // other.
         assertThat(proofWithoutTheFourth).isTrue();
     }
 }

@@ -80,7 +80,10 @@ class RulePlanTest {
         assertThat(next).isEmpty();
     }
 
-    /** {@code whenShort: block}: writes wait for two, as the file says. */
+    /**
+     * With {@code whenShort: block}, writes wait for the two standbys that the cluster file
+     * requires.
+     */
     @Test
     void shouldNotAskForFewerAcknowledgementsThanTheFileDoes() {
         // Given
@@ -94,7 +97,9 @@ class RulePlanTest {
         assertThat(next).isEmpty();
     }
 
-    /** A weakening of its own, before the voters that are gone are dropped. */
+    /**
+     * Lowering n weakens the rule, and is a separate step before the missing voters are dropped.
+     */
     @Test
     void shouldAskForFewerAcknowledgementsFirstWhereTheFileLetsItDegrade() {
         // Given
@@ -122,7 +127,7 @@ class RulePlanTest {
         assertThat(next).isEmpty();
     }
 
-    /** {@code whenShort: degrade}: without any voter commits do not wait. */
+    /** With {@code whenShort: degrade}, commits do not wait if no voter is left. */
     @Test
     void shouldAskForNoneWhereAllAreGoneAndTheFileLetsItDegrade() {
         // Given
@@ -177,7 +182,10 @@ class RulePlanTest {
         assertThat(next).contains(Fixtures.rule(3, "pg1", 1, "pg2"));
     }
 
-    /** The new one first: whoever replaces a node is not without a voter in between. */
+    /**
+     * The new voter is added first, so that replacing a node never leaves the primary without a
+     * voter.
+     */
     @Test
     void shouldAddBeforeItDrops() {
         // Given
@@ -228,7 +236,10 @@ class RulePlanTest {
         assertThat(next).contains(begun);
     }
 
-    /** Else both rules would count until that voter is back, and no failover could meet both. */
+    /**
+     * Otherwise both rules would count until that voter is back, and no failover could satisfy
+     * both.
+     */
     @Test
     void shouldTakeBackAChangeThatCannotBeConfirmedAnyMore() {
         // Given
@@ -255,7 +266,7 @@ class RulePlanTest {
         assertThat(next).contains(begun);
     }
 
-    /** A recovery would wait for it until it has replayed all. */
+    /** A recovery would have to wait until a delayed voter has replayed all its WAL. */
     @Test
     void shouldLeaveOutWhoAppliesWithADelay() {
         // Given
@@ -272,7 +283,7 @@ class RulePlanTest {
         assertThat(after).isEmpty();
     }
 
-    /** Its acknowledgement is as good as any: better it than none. */
+    /** A delayed standby's acknowledgement is as good as any other, and is better than none. */
     @Test
     void shouldKeepWhoAppliesWithADelayWhereTheOthersAreTooFew() {
         // Given
@@ -299,7 +310,7 @@ class RulePlanTest {
         assertThat(alone).isEmpty();
     }
 
-    /** The next rule where nobody applies WAL with a delay. */
+    /** Returns the next rule for a cluster without delayed standbys. */
     private static Optional<DurabilityRule> planned(
             ClusterSpec spec, Topology topology, Set<String> streaming, Set<String> gone) {
         return RulePlan.next(spec, topology, streaming, gone, Set.of());

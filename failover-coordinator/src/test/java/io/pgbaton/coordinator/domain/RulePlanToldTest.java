@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cluster.domain.DurabilityRule;
 import org.junit.jupiter.api.Test;
 
-/** A rule change as people read it. */
+/** Tests the text that describes a rule change to operators. */
 class RulePlanToldTest {
 
     private final DurabilityRule both = Fixtures.rule(3, "pg1", 1, "pg2", "pg3");

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a site sees of pg1 to pg3 at site a, and of pg4 and pg5 at site b; nobody answers unless it
- * is said.
+ * Builds one site's view of pg1 to pg3 at site a, and of pg4 and pg5 at site b. By default no node
+ * responds.
  */
 final class Sights {
     static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
@@ -53,7 +53,8 @@ final class Sights {
     }
 
     /**
-     * One that follows the primary of an epoch, and has its heartbeats until so many seconds ago.
+     * Adds a standby that follows the primary of an epoch, and whose newest heartbeat is {@code
+     * behind} seconds old.
      */
     Sights standby(String node, long epoch, String primary, int behind) {
         looks.put(
@@ -66,7 +67,7 @@ final class Sights {
         return this;
     }
 
-    /** A standby that has replayed an epoch's marker, and has no WAL receiver now. */
+    /** Adds a standby that has replayed an epoch's marker, and now has no WAL receiver. */
     Sights disconnected(String node, long epoch, String primary) {
         looks.put(node, look(true, null, new Marker(new Epoch(epoch), primary, Lsn.ZERO), NOON));
         return this;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What shows that pg1 lives, and what proves that it is down. */
+/** Tests what counts as a sign of life of pg1, and what proves that it is down. */
 class SignsOfLifeTest {
 
     @ParameterizedTest
@@ -47,7 +47,9 @@ class SignsOfLifeTest {
         assertThat(of(seen).of("pg1")).contains("it still answers vantage b");
     }
 
-    /** A voter's stream shows that the primary lives, and says nothing of another node. */
+    /**
+     * A streaming voter shows that the primary is running, but says nothing about any other node.
+     */
     @Test
     void shouldTakeAVotersStreamForThePrimarysLifeOnly() {
         // Given

@@ -10,7 +10,7 @@ class SinceTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    /** Such clocks may begin anywhere, and pass zero. */
+    /** A monotonic clock can have any origin, and can pass through zero. */
     private final AtomicLong nanos = new AtomicLong(-7);
 
     private final Since since = new Since(nanos::get);

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Site b, while site a has served last. */
+/** Tests the pre-flight checks and reports at site b, when site a was the last active site. */
 class SiteChecksTest {
     private static final Topology AT_A = Sights.topology(5, "pg1", "pg2");
 
@@ -51,7 +51,10 @@ class SiteChecksTest {
         assertThat(forced(b, true).getLast().detail()).contains("after 2026-12-01T11:59:56Z");
     }
 
-    /** Its own heartbeats are later than what it has of the other site. */
+    /**
+     * The newest heartbeats at this site are from its own last epoch, and say nothing about the
+     * other site's data.
+     */
     @Test
     void shouldNotCallASiteCompleteThatHasNotReturnedYet() {
         // Given

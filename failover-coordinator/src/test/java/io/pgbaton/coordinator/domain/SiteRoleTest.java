@@ -79,7 +79,9 @@ class SiteRoleTest {
                 .isEqualTo(Role.SERVES);
     }
 
-    /** It would fence its own primary otherwise. */
+    /**
+     * A site that became the standby site because of an outdated etcd would fence its own primary.
+     */
     @Test
     void shouldNotFollowByAnOldCopyOfItsStore() {
         assertThat(role(b.primary("pg4", 1000), null, SiteRecord.NONE)).isEqualTo(Role.SERVES);

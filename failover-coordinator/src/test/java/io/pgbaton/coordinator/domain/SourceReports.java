@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What each source says at one moment of the primary pg1: three vantages, its voters pg2 and pg3,
- * and pg4, which is no voter. Who says what among equals does not matter.
+ * One combination of simultaneous reports about the primary pg1. They come from three vantages, the
+ * voters pg2 and pg3, and pg4, which is not a voter. The order among the vantages, and among the
+ * voters, is irrelevant.
  */
 record SourceReports(List<Vantage> vantages, List<Voter> voters, Other other) {
 
@@ -25,7 +26,7 @@ record SourceReports(List<Vantage> vantages, List<Voter> voters, Other other) {
         voters = voters.stream().sorted().toList();
     }
 
-    /** What a vantage is told by the primary. */
+    /** What a vantage observes of the primary. */
     enum Vantage {
         ABSENT,
         COMMITS,
@@ -71,7 +72,7 @@ record SourceReports(List<Vantage> vantages, List<Voter> voters, Other other) {
         }
     }
 
-    /** What a voter says of itself; a dry one has got nothing for long. */
+    /** The state that a voter reports. A dry voter has received nothing for a long time. */
     enum Voter {
         UNREACHABLE,
         CUT_OFF,
@@ -90,7 +91,7 @@ record SourceReports(List<Vantage> vantages, List<Voter> voters, Other other) {
         }
     }
 
-    /** Whether pg4 takes writes: on timeline 1, or on the primary's. */
+    /** Whether pg4 accepts writes, and if so whether on timeline 1 or on the primary's timeline. */
     enum Other {
         QUIET,
         OLD_PRIMARY,
@@ -109,7 +110,7 @@ record SourceReports(List<Vantage> vantages, List<Voter> voters, Other other) {
         }
     }
 
-    /** Every combination. */
+    /** Returns every combination of reports. */
     static Set<SourceReports> all() {
         Set<SourceReports> all = new LinkedHashSet<>();
         for (Vantage a : Vantage.values()) {
@@ -134,7 +135,7 @@ record SourceReports(List<Vantage> vantages, List<Voter> voters, Other other) {
         }
     }
 
-    /** These reports with one word changed, in every way. */
+    /** Returns every combination that results from changing one of these reports. */
     Set<SourceReports> changed() {
         Set<SourceReports> changed = new LinkedHashSet<>();
         for (int i = 0; i < vantages.size(); i++) {

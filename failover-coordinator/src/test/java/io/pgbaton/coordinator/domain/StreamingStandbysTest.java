@@ -13,7 +13,7 @@ class StreamingStandbysTest {
     private static final ClusterSpec SPEC = Fixtures.spec(3);
     private static final Topology TOPOLOGY = Fixtures.topology(3, 1);
 
-    /** Any other slot or address may be another primary's. */
+    /** Any other slot or address may belong to another primary. */
     @ParameterizedTest
     @CsvSource({
         "10.0.0.1, 5432, pgbaton_3_pg2, true",
@@ -39,7 +39,8 @@ class StreamingStandbysTest {
     }
 
     /**
-     * It would be revoked and sent to the primary again and again, and may have followed all along.
+     * Otherwise the standby would be revoked and repointed again and again, although it may have
+     * been following all along.
      */
     @Test
     void shouldNotCallOneAstrayWhoseReceiverMayNotBeRead() {

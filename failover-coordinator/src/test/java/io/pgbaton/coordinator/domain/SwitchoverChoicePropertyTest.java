@@ -17,15 +17,18 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Whoever takes over has all that was acknowledged [H6], whatever the standbys received. */
+/**
+ * Tests that the new primary of a switchover has every acknowledged commit [H6], whatever the
+ * standbys have received.
+ */
 class SwitchoverChoicePropertyTest {
 
     /**
-     * A standstill of pg1 and what its four standbys had by then.
+     * A standstill of pg1, and the WAL that its four standbys had at that time.
      *
-     * @param flushed what pg1 had flushed
-     * @param ends what each standby has; null: it was not revoked
-     * @param n of ANY n
+     * @param flushed the position that pg1 had flushed
+     * @param ends the end of each standby's WAL; negated if the standby was not revoked
+     * @param n the n of {@code ANY n}
      */
     record Situation(long flushed, List<Long> ends, int n, String wanted) {
 
@@ -49,7 +52,10 @@ class SwitchoverChoicePropertyTest {
             return all;
         }
 
-        /** The furthest commit that n voters had flushed, hence the last that was acknowledged. */
+        /**
+         * Returns the furthest position that n voters had flushed, which is the last acknowledged
+         * commit.
+         */
         long acknowledged() {
             return ends.stream()
                     .map(end -> Math.min(Math.abs(end), flushed))
@@ -138,7 +144,10 @@ class SwitchoverChoicePropertyTest {
         return names;
     }
 
-    /** Ends are near the standstill, so that equal, behind and beyond are all frequent. */
+    /**
+     * Generates WAL ends close to the standstill position, so that equal, lower and higher
+     * positions are all frequent.
+     */
     @Provide
     static Arbitrary<Situation> situations() {
         Arbitrary<Long> flushed = Arbitraries.longs().between(1000, 1003);

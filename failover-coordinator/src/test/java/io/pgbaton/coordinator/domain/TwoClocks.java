@@ -10,9 +10,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * A book of evidence and those who fill it. The monitor's wall clock and the coordinator's
- * monotonic clock have nothing to do with each other: here the one is an hour, the other a second
- * old when the test begins.
+ * An {@link EvidenceBook} with helpers to fill it. The monitor's wall clock and the coordinator's
+ * monotonic clock are unrelated, and have different origins here.
  */
 final class TwoClocks {
 
@@ -21,14 +20,17 @@ final class TwoClocks {
 
     final EvidenceBook book = new EvidenceBook();
 
-    /** A vantage that is heard for a second, a round each 250 ms. */
+    /** Adds an observation every 250 ms for long enough that the vantage is trusted. */
     void settled(String vantage) {
         for (long at = 0; at <= 1500; at += 250) {
             arrives(vantage, "pg1", at, at);
         }
     }
 
-    /** Seen at this millisecond of the monitor's clock, arriving at that of the coordinator's. */
+    /**
+     * Adds an observation made at millisecond {@code at} of the monitor's clock, which arrives at
+     * millisecond {@code arrival} of the coordinator's.
+     */
     boolean arrives(String vantage, String node, long at, long arrival) {
         return book.add(seen(vantage, node, at), nanos(arrival));
     }
@@ -41,7 +43,10 @@ final class TwoClocks {
         return of(book.at(nanos(now)), vantage, node).age();
     }
 
-    /** Less what two clocks may have drifted apart. */
+    /**
+     * Returns an assertion of an age that allows it to be up to 3 ms lower, because of the
+     * allowance for clock drift.
+     */
     static Consumer<Duration> about(long millis) {
         return age ->
                 assertThat(age).isBetween(Duration.ofMillis(millis - 3), Duration.ofMillis(millis));

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** This store's newest epoch is 3, its decider's token 50. */
+/**
+ * Tests the detection of promises that etcd does not know. The newest epoch in etcd is 3, and the
+ * decider's token is 50.
+ */
 class UnknownPromisesTest {
 
     private static final Promise NEWEST = new Promise(new Epoch(3), 50);

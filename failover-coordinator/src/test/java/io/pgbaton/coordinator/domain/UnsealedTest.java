@@ -22,11 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Epoch 3 is sealed, pg1 its primary; pg2 was the candidate of epoch 4, which was given up. */
+/**
+ * Tests what the standbys' WAL proves about a lost candidate. Epoch 3 is sealed with pg1 as the
+ * primary. pg2 was the candidate of epoch 4, which was abandoned.
+ */
 class UnsealedTest {
     private static final List<String> NODES = List.of("pg1", "pg2", "pg3");
 
-    /** H4 */
+    /** Covers dead end H4. */
     @Test
     void shouldAskOnlyForTheCandidatesRuleOfWhoHasItsMarker() {
         // When
@@ -57,7 +60,9 @@ class UnsealedTest {
         assertThat(rules).allSatisfy(all -> assertThat(all).containsExactly(SEALED, OF_PG2));
     }
 
-    /** Another candidate came after it, whose commits the descendant of the first has not. */
+    /**
+     * A later candidate may have acknowledged commits that the first candidate's descendant lacks.
+     */
     @Test
     void shouldAskForTheRulesOfLaterEpochsToo() {
         // Given
@@ -73,7 +78,7 @@ class UnsealedTest {
         assertThat(enough).containsExactly(OF_PG2, ofPg4);
     }
 
-    /** Somebody may have stood for voters that had more. */
+    /** In a forced failover, the operator may have waived voters that had more WAL. */
     @Test
     void shouldNotGoOnWithWhatSomebodyOrdered() {
         // Given
@@ -88,7 +93,7 @@ class UnsealedTest {
         assertThat(unsealed.candidates()).isEmpty();
     }
 
-    /** It may have acknowledged alone. */
+    /** A candidate with n = 0 may have acknowledged commits without any standby. */
     @Test
     void shouldNotTakeDescentForProofWithoutAcknowledgements() {
         // Given
@@ -111,7 +116,7 @@ class UnsealedTest {
         assertThat(leaves).isTrue();
     }
 
-    /** H2 */
+    /** Covers dead end H2. */
     @Test
     void shouldLeaveAllToTheSealedPrimaryWhereTheCandidateIsProvenVoid() {
         // Given
@@ -132,7 +137,10 @@ class UnsealedTest {
                 .containsExactly(true, false, false, false, false);
     }
 
-    /** H9: it is a voter of the candidate's rule, and has followed nobody as long as it stands. */
+    /**
+     * H9: the old primary is a voter in the candidate's rule. As long as it runs as a primary, it
+     * has followed no candidate.
+     */
     @Test
     void shouldHearAnOldPrimaryThatStandsWhereItWasLeft() {
         // Given
@@ -146,7 +154,10 @@ class UnsealedTest {
         assertThat(List.of(gone, stands)).containsExactly(false, true);
     }
 
-    /** A follower that comes back later would sort above all that the old primary wrote since. */
+    /**
+     * If an unreachable node had followed the candidate, it would later rank above everything that
+     * the old primary has written since.
+     */
     @Test
     void shouldNotProveACandidateVoidWhileANodeIsUnheard() {
         // When
@@ -162,7 +173,10 @@ class UnsealedTest {
         assertThat(leaves).isFalse();
     }
 
-    /** Its marker would wait for a candidate, and that for the seal. */
+    /**
+     * The old primary's marker would wait for the candidate, and the candidate's rejoin would wait
+     * for the seal.
+     */
     @Test
     void shouldNotLeaveAnythingToAPrimaryWhoseRuleNeedsACandidate() {
         // Given
@@ -177,7 +191,10 @@ class UnsealedTest {
         assertThat(leaves).isFalse();
     }
 
-    /** H7: that one will never be what it was chosen as; it is rebuilt before the seal. */
+    /**
+     * H7: a candidate that was killed in mid-promotion can never become the primary, and is rebuilt
+     * before the seal.
+     */
     @Test
     void shouldLeaveAllToAPrimaryWhoseRuleNeedsACandidateKilledInMidPromotion() {
         // Given
@@ -192,7 +209,10 @@ class UnsealedTest {
         assertThat(leaves).isTrue();
     }
 
-    /** What it acknowledged since lies on the sealed timeline. */
+    /**
+     * A re-adopted primary acknowledges commits on the sealed timeline, so the absence of a
+     * timeline switch proves nothing.
+     */
     @Test
     void shouldNeverProveARoleVoidThatWasGivenBack() {
         // Given
@@ -226,7 +246,10 @@ class UnsealedTest {
                 .containsExactly("pg3");
     }
 
-    /** I2: as few of more voters is weaker, so that it only has to be recorded. */
+    /**
+     * I2: the same n with more voters is a weaker rule, which only has to be recorded and needs no
+     * confirmation.
+     */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void shouldWidenARuleToAllThatMayVote(int n) {

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * From which verdict one changed word leads to which, against the table of the specification
- * (docs/failover.md, "From verdict to verdict"): every combination of words, and every change of
- * one of them.
+ * Checks the verdict transitions that one changed report can cause against the table in the
+ * specification (docs/failover.md, "From verdict to verdict"). Tries every combination of reports,
+ * and every change of one of them.
  */
 class VerdictTransitionsTest {
 
@@ -30,7 +30,7 @@ class VerdictTransitionsTest {
 
     private static final ClusterSpec FOUR = Fixtures.spec(4);
 
-    /** {@code ANY 1 (pg2, pg3)}; the primary is on timeline 2. */
+    /** A topology with {@code ANY 1 (pg2, pg3)}, in which the primary is on timeline 2. */
     private static final Topology SECOND =
             new Topology(
                     Fixtures.topology(3, 1).epoch(),
@@ -76,7 +76,9 @@ class VerdictTransitionsTest {
                 .hasSize(Verdict.class.getPermittedSubclasses().length);
     }
 
-    /** At least two have to say something else. */
+    /**
+     * At least two reports must change to turn a healthy primary into a failed one, or the reverse.
+     */
     @Test
     void shouldNeitherConvictNorAcquitByOneWord() {
         assertThat(TAKEN)
@@ -85,7 +87,7 @@ class VerdictTransitionsTest {
                 .doesNotContain("dead -> healthy", "silent -> healthy");
     }
 
-    /** Every pair of verdicts, but those that the table excludes. */
+    /** Returns every pair of verdicts except those that the specification's table excludes. */
     private static SortedSet<String> specification() throws IOException {
         SortedSet<String> verdicts = new TreeSet<>(VERDICTS.values());
         SortedSet<String> arrows = new TreeSet<>();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What waits for nothing but a person's word says what that person runs. */
+/** Tests that a refusal which only needs an operator's decision names the command to run. */
 class VetoCommandTest {
 
     @ParameterizedTest

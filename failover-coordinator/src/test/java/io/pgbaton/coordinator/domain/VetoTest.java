@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class VetoTest {
 
-    /** {@code pgbaton node prepare} goes by it. */
+    /** {@code pgbaton node prepare} compares the stored refusal with this label. */
     @Test
     void shouldCallItAsTheStoreDoesWhenTooFewAreReachable() {
         // When

@@ -15,7 +15,7 @@ class RouteChoiceTest {
     private static final long OTHER = 200;
     private static final String NAME = "by name";
 
-    /** Which server answers the source node at each address. */
+    /** The server that responds to the source node at each address. */
     private final Map<String, Answer> network = new HashMap<>();
 
     @Test

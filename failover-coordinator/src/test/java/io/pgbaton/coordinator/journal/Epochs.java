@@ -7,11 +7,11 @@ import io.pgbaton.cluster.store.Change;
 import java.time.Instant;
 import java.util.List;
 
-/** Epochs that tests begin without a recovery. */
+/** Starts epochs for tests, without running a recovery. */
 public final class Epochs {
     private Epochs() {}
 
-    /** Owns the next one, for a failover. */
+    /** Starts the next epoch for a failover, with additional changes in the same transaction. */
     public static Journal begin(
             JournalBook book, String oldPrimary, String reason, Instant now, List<Change<?>> also) {
         return book.succession()
@@ -20,12 +20,12 @@ public final class Epochs {
                         also);
     }
 
-    /** Owns the next epoch, for a failover, and changes nothing else. */
+    /** Starts the next epoch for a failover, and changes nothing else. */
     public static Journal begin(JournalBook book, String oldPrimary, String reason, Instant now) {
         return begin(book, oldPrimary, reason, now, List.of());
     }
 
-    /** Owns the next epoch, for a switchover that somebody asked for. */
+    /** Starts the next epoch for a requested switchover. */
     public static Journal begin(
             JournalBook book,
             SwitchoverRequest request,

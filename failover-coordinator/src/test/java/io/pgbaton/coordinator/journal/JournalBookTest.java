@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Which epoch is begun, given up, taken over and kept on record. */
+/** Tests how epochs are started, abandoned, taken over by another decider, and recorded in etcd. */
 class JournalBookTest {
 
     private final JournalFixture fixture = new JournalFixture();
@@ -52,7 +52,7 @@ class JournalBookTest {
                 .isEqualTo(record(4, EpochRecord.Outcome.BEGUN, null, null));
     }
 
-    /** A journal in somebody's hands may be older than the one that stands. */
+    /** The caller's copy of the journal may be older than the one in etcd. */
     @Test
     void shouldRefuseAPhaseThatMayNotFollowTheOneInTheStore() {
         // Given
@@ -78,7 +78,7 @@ class JournalBookTest {
         assertThat(journal.epoch()).isEqualTo(Epoch.FIRST);
     }
 
-    /** An abandoned epoch stays on record, and is never used again. */
+    /** An abandoned epoch stays in etcd, and its number is never reused. */
     @Property
     void shouldBeginAboveAllOnRecord(
             @ForAll @Size(max = 6) List<@IntRange(min = 1, max = 2000) Integer> epochs) {
@@ -134,7 +134,10 @@ class JournalBookTest {
         assertThat(store.applied()).isEqualTo(1);
     }
 
-    /** V7 counts by these records: the candidate's rule must be there before it is armed. */
+    /**
+     * The fix for V7 relies on these records: the candidate's rule must be stored before the
+     * candidate is armed.
+     */
     @Test
     void shouldPutTheCandidatesRuleOnRecordWithTheChoice() {
         // Given
@@ -181,9 +184,7 @@ class JournalBookTest {
                 .isEqualTo(record(1, EpochRecord.Outcome.ABANDONED, candidate().rule(), abandoned));
     }
 
-    /**
-     * I14: no moment without an open journal, in which nobody would come back for a fenced primary.
-     */
+    /** I14: a journal must be open at every moment, or a fenced primary could be left behind. */
     @ParameterizedTest
     @EnumSource
     void shouldGiveAnEpochUpAndOwnTheNextAtOnce(MemoryStore.Fault fault) {

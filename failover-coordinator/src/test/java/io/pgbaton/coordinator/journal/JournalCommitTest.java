@@ -24,7 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * I1: a change is made once or not at all, whatever becomes of its answer, and by the decider only.
+ * Tests I1: only the decider changes etcd, and each change is applied at most once, even if its
+ * response is lost.
  */
 class JournalCommitTest {
 

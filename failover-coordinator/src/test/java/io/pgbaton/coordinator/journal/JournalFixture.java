@@ -25,7 +25,10 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A decider's book of cluster orders, on a store in memory; what may be written into it. */
+/**
+ * A decider's {@link JournalBook} for the cluster "orders" on an in-memory etcd, and values to
+ * write to it.
+ */
 final class JournalFixture {
 
     static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
@@ -34,7 +37,7 @@ final class JournalFixture {
     final MemoryStore store = new MemoryStore();
     final long token = store.put(Key.decider(CLUSTER), new Member("c1", "c1:8082", NOW)).revision();
 
-    /** How often the lease is still found long enough for a step. */
+    /** The number of lease checks that still succeed. */
     int checksLeft = Integer.MAX_VALUE;
 
     final JournalBook book =
@@ -91,7 +94,10 @@ final class JournalFixture {
         return new SwitchoverReport("pg1", "pg2", List.of());
     }
 
-    /** What somebody else read of the keys that people write. */
+    /**
+     * Returns a view of the cluster that has only the hold and the switchover request, as another
+     * reader saw them.
+     */
     static ClusterView view(
             @Nullable Versioned<Hold> hold, @Nullable Versioned<SwitchoverRequest> asked) {
         return new ClusterView(

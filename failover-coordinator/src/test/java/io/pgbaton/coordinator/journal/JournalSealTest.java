@@ -22,7 +22,7 @@ import io.pgbaton.connect.node.StepGuard;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The seal is one transaction, and does not shorten a hold that people wrote. */
+/** Tests that the seal is one transaction, and does not shorten an operator's hold. */
 class JournalSealTest {
 
     private final JournalFixture fixture = new JournalFixture();
@@ -64,7 +64,7 @@ class JournalSealTest {
         assertThat(book.epochs().getFirst().outcome()).isEqualTo(EpochRecord.Outcome.READOPTED);
     }
 
-    /** People write the hold: the seal must not go by what it read before. */
+    /** Operators also write the hold, so the seal must not rely on an earlier read of it. */
     @Test
     void shouldNotSealOverAHoldThatPeopleChangedMeanwhile() {
         // Given

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A switchover that somebody asked for, or took back, and the journal that answers it. */
+/**
+ * Tests how the journal is started for a switchover that was requested, or was canceled in the
+ * meantime.
+ */
 class JournalSwitchoverTest {
 
     private final JournalFixture fixture = new JournalFixture();

@@ -16,7 +16,7 @@ final class InMemoryPoolPods implements PoolPods {
     boolean apiServerDown;
     boolean wasEmpty;
 
-    /** The pods that the Service routes to. */
+    /** Returns the pods that the Service routes to. */
     List<String> endpoints() {
         return pods.entrySet().stream()
                 .filter(pod -> pod.getValue().ready())

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
- * On the cluster that PGBATON_TEST_KUBECONFIG names, with the image that PGBATON_TEST_IMAGE does.
+ * Tests {@link KubernetesPods} on the Kubernetes cluster in PGBATON_TEST_KUBECONFIG, with the image
+ * in PGBATON_TEST_IMAGE.
  */
 @EnabledIfEnvironmentVariable(named = "PGBATON_TEST_KUBECONFIG", matches = ".+")
 class KubernetesPodsTest {

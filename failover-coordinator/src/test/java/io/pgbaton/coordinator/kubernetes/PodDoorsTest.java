@@ -26,7 +26,10 @@ class PodDoorsTest {
 
     private final DeciderFixture fixture = new DeciderFixture("");
 
-    /** A client library may throw anything; the labels must not stay as they are for ever. */
+    /**
+     * The client library may throw any exception, and that must not stop the labels from being
+     * updated.
+     */
     @Test
     void shouldGoOnAfterAnErrorThatNobodyForesaw() {
         // Given

@@ -37,7 +37,7 @@ class PodLabelsTest {
         assertThat(labels.of(stops, false, READS)).isEqualTo(new Labels("standby", false));
     }
 
-    /** What an old primary shows may never have been committed. */
+    /** Reads on an old primary may return data that was never acknowledged. */
     @Test
     void shouldTakeAnOldPrimaryOutAtOnce() {
         // Given

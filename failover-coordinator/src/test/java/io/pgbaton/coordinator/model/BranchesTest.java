@@ -65,7 +65,7 @@ class BranchesTest {
         assertThat(superseded).isPositive();
     }
 
-    /** V13. */
+    /** Shows that V13 occurs without its fix. */
     @Test
     void shouldLoseACommitByPositionsAlone() {
 
@@ -100,7 +100,8 @@ class BranchesTest {
                     SPECS.computeIfAbsent(
                             nodes.size(), _ -> WorldSetup.of(3, 1).named(nodes).spec());
             List<String> voters = nodes.subList(1, nodes.size() - random.nextInt(2));
-            // A high n lets a recovery do without many voters, which is what lets branches compete.
+            // A high n lets a recovery proceed without many of the voters, which makes competing
+            // branches possible.
             int n = voters.size() - random.nextInt(random.nextInt(4) == 0 ? voters.size() : 2);
             this.rebuilds = random.nextInt(3) == 0;
             this.topology =
@@ -193,7 +194,10 @@ class BranchesTest {
             return log;
         }
 
-        /** The candidate writes its marker, some standbys follow it for a while, and it is lost. */
+        /**
+         * Simulates the candidate's time as primary: it may write its marker, some standbys follow
+         * it for a while, and then it is lost.
+         */
         private void serve(Journal.Candidate candidate, Wal chosen) {
             int epoch = (int) candidate.rule().epoch().number();
             if (random.nextBoolean()) {
@@ -248,7 +252,10 @@ class BranchesTest {
             return log;
         }
 
-        /** Standbys on the primary's line receive any part of its log, and voters acknowledge. */
+        /**
+         * Lets standbys on the primary's WAL history receive a random part of its WAL, and records
+         * the commits that enough voters have.
+         */
         private void replicate(DurabilityRule rule, Wal chosen) {
             Set<String> following = new TreeSet<>();
             int inFive = 1 + random.nextInt(7);

@@ -1,19 +1,21 @@
 package io.pgbaton.coordinator.model;
 
 /**
- * How much may still happen from outside: what keeps a world finite.
+ * The remaining number of external events of each kind. These limits keep the model's state space
+ * finite.
  *
- * @param epochs the highest epoch that a recovery may begin; of two sites each begins as many as
- *     one would
- * @param commits of clients
- * @param kills of nodes, at any moment
- * @param leases that are lost
- * @param drops of replication connections, and of the link between two sites
- * @param delays: waits that are given up although they would have come to an end
- * @param rules changes of the rule
- * @param switchovers planned ones, also to the other site
- * @param suspicions that are written, and pauses for a baton that has not come
- * @param beside how many repairs and fences of strays a decider has under way at once
+ * @param epochs the highest epoch that a recovery may start; with two sites, each may start as many
+ *     epochs as a single site could
+ * @param commits client commits
+ * @param kills node crashes, at any moment
+ * @param leases losses of the decider's lease
+ * @param drops broken replication connections, and failures of the link between two sites
+ * @param delays waits that time out although they would have succeeded
+ * @param rules changes of the quorum rule
+ * @param switchovers planned switchovers, including those to the other site
+ * @param suspicions suspicions written to etcd, and pool pauses for a baton that has not arrived
+ * @param beside the number of standby repairs and fences of stray primaries that a decider may run
+ *     concurrently
  */
 record Budget(
         int epochs,

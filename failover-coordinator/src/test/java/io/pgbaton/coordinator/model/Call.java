@@ -4,19 +4,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of the production code to one of its ports: the point at which its thread stops, and the
- * model goes on.
+ * A call of the production code to a node or to etcd. The calling thread blocks until the model
+ * responds.
  */
 sealed interface Call {
 
-    /** The thread that waits for the answer. */
+    /** Returns the name of the thread that waits for the response. */
     String thread();
 
     /**
-     * A new connection.
+     * A request for a new connection.
      *
-     * @param session what it is called from then on
-     * @param control whether it is a control session, which others terminate (I11)
+     * @param session the name of the resulting session
+     * @param control whether it is a control session, which other control sessions terminate (I11)
      */
     record Connect(String thread, String session, String node, boolean control) implements Call {
         @Override
@@ -25,7 +25,7 @@ sealed interface Call {
         }
     }
 
-    /** Returns once the postmaster has taken a new connection. */
+    /** A connection attempt that returns once the postmaster has accepted it. */
     record Ping(String thread, String node) implements Call {
         @Override
         public String toString() {
@@ -36,7 +36,7 @@ sealed interface Call {
     /**
      * A statement in an open session.
      *
-     * @param statement what the model makes of it
+     * @param statement the model's interpretation of the SQL
      */
     record Query(
             String thread, String session, String node, String sql, ModelServer.Statement statement)
@@ -46,12 +46,12 @@ sealed interface Call {
             return new Query(thread, session, node, sql, ModelServer.parse(sql));
         }
 
-        /** Whether it waits for something. */
+        /** Returns whether the statement waits for a condition. */
         boolean waits() {
             return statement.patience() != ModelServer.Patience.NONE;
         }
 
-        /** Whether it does more than look. */
+        /** Returns whether the statement changes anything. */
         boolean changes() {
             return statement.sort() != ModelServer.Sort.LOOK;
         }
@@ -62,7 +62,7 @@ sealed interface Call {
         }
     }
 
-    /** A linearizable read of the store. */
+    /** A linearizable read from etcd. */
     record Listing(String thread, String prefix) implements Call {
         @Override
         public String toString() {
@@ -71,9 +71,10 @@ sealed interface Call {
     }
 
     /**
-     * A guarded transaction of the store.
+     * A conditional etcd transaction.
      *
-     * @param fence the token without whose lease it does not hold; 0: it asks for none
+     * @param fence the token of the decider that must hold the lease, or 0 if the transaction needs
+     *     no lease
      */
     record Commit(String thread, long fence, List<Write> writes) implements Call {
         @Override
@@ -83,11 +84,11 @@ sealed interface Call {
     }
 
     /**
-     * One change of a transaction.
+     * One change in a transaction.
      *
      * @param expected the mod revision that was read
-     * @param json the new value; null deletes
-     * @param leased whether it goes with the decider's lease
+     * @param json the new value, or null to delete the key
+     * @param leased whether the key is attached to the decider's lease
      */
     record Write(String path, long expected, @Nullable String json, boolean leased) {
         @Override

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What does not change in a world: its setup, the cluster file, and what the runs have shown. Of
- * two sites each has its own.
+ * The immutable part of a {@link World}: its setup, its cluster file, and the cache of task
+ * executions. With two sites, each site has its own instance.
  */
 final class Cluster {
 
@@ -19,10 +19,10 @@ final class Cluster {
     final TaskExecution.Book book;
     final List<String> nodes;
 
-    /** Its name; empty where there is one site. */
+    /** The site's name, or empty if there is only one site. */
     final String site;
 
-    /** The other site; this one where there is none. */
+    /** The other site, or this one if there is only one. */
     final Cluster far;
 
     private final boolean[] home;
@@ -55,29 +55,30 @@ final class Cluster {
         }
     }
 
-    /** This site, and then the other one, if any. */
+    /** Returns this site, followed by the other one if there is one. */
     List<Cluster> sites() {
         return far == this ? List.of(this) : List.of(this, far);
     }
 
-    /** Whether a node is at this site. */
+    /** Returns whether a node belongs to this site. */
     boolean has(int node) {
         return home[node];
     }
 
-    /** Whether a node is at any site. */
+    /** Returns whether a node belongs to either site. */
     boolean declares(int node) {
         return has(node) || far.has(node);
     }
 
-    /** The site of a node. */
+    /** Returns the site of a node. */
     Cluster siteOf(int node) {
         return has(node) ? this : far;
     }
 
     /**
-     * Cluster files that somebody may have applied instead: one that asks for n acknowledgements,
-     * one more or one less, and wants everybody or all but one. Of two sites nobody applies any.
+     * Returns the cluster files that an operator may apply instead of the current one. They require
+     * n - 1, n or n + 1 synchronous standbys, and make all nodes promotable, or all but one. With
+     * two sites the file never changes.
      */
     List<ClusterSpec> files(int n) {
         return setup.sites() ? List.of(spec) : files.computeIfAbsent(n, this::written);
@@ -112,12 +113,12 @@ final class Cluster {
         return nodes.size();
     }
 
-    /** How a node follows another. */
+    /** Returns the {@code primary_conninfo} with which one node follows another. */
     String conninfo(int from, int to) {
         return Conninfo.of(spec, name(from), name(to));
     }
 
-    /** Whom this conninfo leads to; -1: nobody. */
+    /** Returns the node that a {@code primary_conninfo} points to, or -1 if there is none. */
     int target(String conninfo) {
         return conninfo.isEmpty() ? -1 : byConninfo.getOrDefault(conninfo, -1);
     }

@@ -13,17 +13,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An old copy of a node that answers at that node's address. The copy has the node's system
+ * An old copy of a node that responds at that node's address. The copy has the node's system
  * identifier, markers and promise. The node itself keeps running, and so do its replication
  * connections.
  *
- * @param of the node whose address leads to the copy
+ * @param of the node whose address points to the copy
  */
 record Copy(int of, Node server) {
 
     private static final long STARTED = 99;
 
-    /** Returns what the decider has on record: node i was started at time i. */
+    /** Returns the identities that the decider has recorded: node i was started at time i. */
     static KnownServers known(Cluster cluster) {
         Map<String, NodeIdentity> nodes = new TreeMap<>();
         for (ClusterSpec.Node node : cluster.spec.nodes()) {
@@ -47,7 +47,7 @@ record Copy(int of, Node server) {
         return world.stranger != null && world.stranger.of() == node;
     }
 
-    /** Answers {@link ServerFactsQuery}. */
+    /** Returns the response to {@link ServerFactsQuery}. */
     static Reply facts(ModelServer.Sent sent, boolean copy) {
         return Reply.row(
                 "started,socket,start_token,system,timeline,waits,promised",
@@ -60,7 +60,10 @@ record Copy(int of, Node server) {
                 "1");
     }
 
-    /** Runs a statement on the copy, in a world of its own in which everything happens at once. */
+    /**
+     * Runs a statement on the copy, in a separate {@link World} in which reloads, pauses and
+     * promotions take effect immediately.
+     */
     static @Nullable Reply execute(ModelServer.Sent sent) {
         World world = sent.world();
         boolean identified = sent.has(Fix.SERVERS_IDENTIFIED);

@@ -10,8 +10,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each hole of the specification's first version comes back when its fix is switched off, and is
- * closed when it is not. The production code is the same in both: the ports lie (docs/model.md).
+ * Tests that each known way to lose a commit (V1 to V13) occurs when its fix is disabled, and not
+ * otherwise. The production code is the same in both cases: the model disables a fix by giving
+ * false responses (docs/model.md).
  */
 class CounterexamplesTest {
 
@@ -22,7 +23,7 @@ class CounterexamplesTest {
         QuietLogs.now();
     }
 
-    /** V1: v promised epoch 2, was promoted, and comes back as a voter of epoch 1. */
+    /** V1: v has promised epoch 2 and was promoted, and then restarts as a voter of epoch 1. */
     @Test
     void shouldNotPrepareANodeAgainstItsPromise() {
         lostWithout(
@@ -36,7 +37,10 @@ class CounterexamplesTest {
                 Fix.PREPARE_HEEDS_PROMISE);
     }
 
-    /** V2: "x follows p" of the last decider arrives when x is revoked already, and x restarts. */
+    /**
+     * V2: the previous decider's statement "x follows p" arrives after x has been revoked, and x
+     * then restarts.
+     */
     @Test
     void shouldEndWhatAnEarlierDeciderHasSent() {
         lostWithout(
@@ -55,7 +59,7 @@ class CounterexamplesTest {
                 Fix.SESSIONS_END_OTHERS);
     }
 
-    /** V3: x forgets what it promised when it is sent to v; a decider of epoch 1 finds it free. */
+    /** V3: x loses its promise when it is repointed to v, and then accepts a decider of epoch 1. */
     @Test
     void shouldNotForgetAPromise() {
         lostWithout(
@@ -72,7 +76,10 @@ class CounterexamplesTest {
                 Fix.PROMISE_STAYS);
     }
 
-    /** V4: two deciders of one epoch; the earlier one weakens the rule after the later one. */
+    /**
+     * V4: two deciders work in the same epoch, and the earlier one weakens the rule after the later
+     * one has set it.
+     */
     @Test
     void shouldRefuseAnEarlierDeciderOfTheSameEpoch() {
         lostWithout(
@@ -90,7 +97,10 @@ class CounterexamplesTest {
                 Fix.TOKENS_COUNT);
     }
 
-    /** V5: x has no receiver, and has not heard yet that it shall have none. */
+    /**
+     * V5: x has no WAL receiver at the moment, but its startup process has not yet loaded the empty
+     * {@code primary_conninfo}.
+     */
     @Test
     void shouldNotTakeAnEmptyViewForARevocation() {
         lostWithout(
@@ -108,7 +118,9 @@ class CounterexamplesTest {
                 Fix.HANDSHAKE);
     }
 
-    /** V5: a session of x has read its files, and its postmaster has not yet [T12, T13]. */
+    /**
+     * V5: a session on x has reloaded the configuration, but the postmaster has not yet [T12, T13].
+     */
     @Test
     void shouldNotTakeASessionsWordForThePostmaster() {
         lostWithout(
@@ -126,7 +138,7 @@ class CounterexamplesTest {
                 Fix.POSTMASTER_ASKED);
     }
 
-    /** V6: v's walsender releases a commit by the rule that is not in force any more. */
+    /** V6: v's walsender releases a commit under a rule that is no longer the current one. */
     @Test
     void shouldConfirmARuleOnEveryWalsender() {
         lostWithout(
@@ -140,7 +152,10 @@ class CounterexamplesTest {
                 Fix.RULE_CONFIRMED);
     }
 
-    /** V7: a commit that waited when the rule was changed, acknowledged by who is no voter now. */
+    /**
+     * V7: a commit that was waiting during a rule change is acknowledged only by a standby that is
+     * no longer a voter.
+     */
     @Test
     void shouldWriteAMarkerBeforeARuleIsInForce() {
         lostWithout(
@@ -154,7 +169,7 @@ class CounterexamplesTest {
                 Fix.RULE_CONFIRMED);
     }
 
-    /** V7: a commit that was acknowledged by the weaker rule that is being changed to. */
+    /** V7: a commit is acknowledged under the weaker rule while that rule is still pending. */
     @Test
     void shouldCountARuleThatIsPending() {
         lostWithout(
@@ -169,13 +184,16 @@ class CounterexamplesTest {
                 Fix.PENDING_COUNTS);
     }
 
-    /** V8: the switchover reads the end of the log, and the old primary acknowledges more. */
+    /**
+     * V8: the old primary acknowledges more commits after the switchover has read the end of its
+     * WAL.
+     */
     @Test
     void shouldFenceBeforeTheEndIsRead() {
         lostInASwitchover(Fix.STANDSTILL_FENCES);
     }
 
-    /** V8: the fence is written, and nobody has loaded it. */
+    /** V8: the fence is written to the configuration file, but no process has loaded it. */
     @Test
     void shouldProveTheFenceOnEveryWalsender() {
         lostInASwitchover(Fix.STANDSTILL_PROVEN);
@@ -198,7 +216,10 @@ class CounterexamplesTest {
                 Fix.RULES_IN_SWITCHOVER);
     }
 
-    /** V9: v was killed in mid-promotion, is writable in epoch 1, and w is sent to it. */
+    /**
+     * V9: v was killed in mid-promotion and is writable on the old timeline, and w is repointed to
+     * it.
+     */
     @Test
     void shouldNotTakeWritableForPromoted() {
         lostWithout(
@@ -214,8 +235,8 @@ class CounterexamplesTest {
     }
 
     /**
-     * V10: v was promoted, then w, which no majority allows, and y, on v's timeline 2, is sent to
-     * w's. The comparison of markers (V11) closes it a second time.
+     * V10: v is promoted, and then w without a majority. y, which is on v's timeline 2, is
+     * repointed to w's timeline 2. The comparison of markers (V11) also prevents this.
      */
     @Test
     void shouldRevokeAMajority() {
@@ -226,7 +247,7 @@ class CounterexamplesTest {
                 Fix.MARKERS_COMPARED);
     }
 
-    /** V11: the same where v's successor is legal. */
+    /** V11: two nodes create timeline 2, as in V10, but the second promotion is valid. */
     @Test
     void shouldCompareEpochMarkers() {
         lostWithout(
@@ -235,7 +256,7 @@ class CounterexamplesTest {
                 Fix.MARKERS_COMPARED);
     }
 
-    /** V12: x alone has a commit, and an old copy of x answers at its address. */
+    /** V12: only x has a commit, and an old copy of x responds at x's address. */
     @Test
     void I16_shouldNotTakeACopyForTheNode() {
         lostWithout(
@@ -249,7 +270,9 @@ class CounterexamplesTest {
                 Fix.SERVERS_IDENTIFIED);
     }
 
-    /** V13: w has the marker of v, and y and z have a commit that x acknowledged before its own. */
+    /**
+     * V13: w has v's marker, and y and z have a commit that x acknowledged before x's own marker.
+     */
     @Test
     void I5_shouldNotPreferTheMarkerOfASupersededCandidate() {
         // Given
@@ -278,8 +301,8 @@ class CounterexamplesTest {
     }
 
     /**
-     * v is promoted in epoch 2, and y alone follows it; both are killed, and w is promoted in epoch
-     * 3, which x follows; then y is back.
+     * Plays two promotions. v is promoted in epoch 2, and only y follows it. Both are killed, w is
+     * promoted in epoch 3, and x follows w. Then y comes back.
      */
     private static void twoPromotions(Scenario scenario) {
         scenario.hold("revoke-y").hold("repoint-w").hold("connects to x").hold("insert into");
@@ -291,32 +314,35 @@ class CounterexamplesTest {
         scenario.event(Move.Event.STARTS, "y").begin(Task.What.REPAIR, "y").run();
     }
 
-    /** A commit on p that no standby has yet; they get it when that is released. */
+    /** Commits on p, and blocks replication of the commit until the scenario is released. */
     private static Scenario unsentCommit(Scenario scenario) {
         return scenario.hold("flushes the next record").event(Move.Event.COMMITS, "p");
     }
 
-    /** What p commits gets to x alone. */
+    /** Lets p's commits be replicated only to x. */
     private static Scenario flushedByXAlone(Scenario scenario) {
         scenario.hold("flushes the next record: v");
         return scenario.hold("flushes the next record: w");
     }
 
-    /** A commit on p that v alone has, while this is held back. */
+    /**
+     * Commits on p, and lets only v receive the commit, while also blocking the moves that match
+     * {@code held}.
+     */
     private static void acknowledgedByV(Scenario scenario, String held) {
         scenario.event(Move.Event.COMMITS, "p").release().hold(held);
         scenario.hold("flushes the next record: w").hold("flushes the next record: x").run();
     }
 
-    /** v is not reached, and the others are revoked. */
+    /** Runs a recovery in which v is unreachable and the other standbys are revoked. */
     private static void recoveredWithoutV(Scenario scenario) {
         scenario.release().hold("flushes the next record").hold("revoke-v connects");
         scenario.begin(Task.What.RECOVER, "").until(RecoveryPhase.PROMOTING).release().run();
     }
 
     /**
-     * The scenario ends badly without the fixes and well with them; the first is needed even where
-     * the others are off.
+     * Asserts that the scenario violates an invariant with all the given fixes disabled, and not
+     * with all enabled. The first fix alone must also prevent the violation.
      */
     private static void lostWithout(WorldSetup setup, Consumer<Scenario> steps, Fix... fixes) {
         // Given

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * States that nobody could leave: each comes back when its fix is switched off, and the cluster
- * heals when it is not. Last one that nobody may leave.
+ * Tests that each known dead end (H1 to H9) occurs when its fix is disabled, and that the cluster
+ * recovers otherwise. The last test covers a state in which the cluster must not recover.
  */
 class DeadEndsTest {
 
@@ -19,7 +19,10 @@ class DeadEndsTest {
         QuietLogs.now();
     }
 
-    /** H1: a false alarm, and a voter is lost for good: the old primary has to serve again. */
+    /**
+     * H1: a voter is permanently lost during a failover after a false alarm, so the old primary
+     * must be re-adopted.
+     */
     @Test
     void shouldTakeTheOldPrimaryBack() {
         closedWithout(
@@ -32,8 +35,8 @@ class DeadEndsTest {
     }
 
     /**
-     * H6: a switchover whose only voter has more than the candidate. It would be rebuilt before the
-     * seal [H5].
+     * H6: after a switchover, the only voter has more WAL than the candidate. The fix for H5 would
+     * rebuild that voter before the seal, so it is disabled too.
      */
     @Test
     void shouldHandOverAllThatWasFlushed() {
@@ -51,7 +54,7 @@ class DeadEndsTest {
                 Fix.UNSEALED_REJOINED);
     }
 
-    /** H7: the candidate was killed in mid-promotion, and will never be what it was chosen for. */
+    /** H7: the candidate was killed in mid-promotion, and can never become the primary. */
     @Test
     void shouldGiveUpACandidateThatWasKilledInMidPromotion() {
         closedWithout(
@@ -61,7 +64,7 @@ class DeadEndsTest {
                 Fix.MID_PROMOTION_ABANDONED);
     }
 
-    /** H8: a refusal after the old primary was fenced, and nobody comes back for it. */
+    /** H8: a recovery stops after the old primary was fenced, and no decider continues it. */
     @Test
     void shouldGoOnWithAnOpenJournal() {
         closedWithout(
@@ -74,7 +77,10 @@ class DeadEndsTest {
                 Fix.JOURNAL_RESUMED);
     }
 
-    /** H2: the candidate is lost for good after its promotion; its predecessor lives. */
+    /**
+     * H2: the candidate is permanently lost after its promotion, and the old primary is still
+     * running.
+     */
     @Test
     void shouldGiveTheRoleBackWhenAPromotedCandidateIsLostForGood() {
         closedWithout(
@@ -87,7 +93,10 @@ class DeadEndsTest {
                 Fix.NEXT_EPOCH_OPTION);
     }
 
-    /** H2: the candidate is lost for good; its predecessor was down, and waits before it starts. */
+    /**
+     * H2: the candidate is permanently lost. The old primary was down, and waits in {@code node
+     * prepare}.
+     */
     @Test
     void shouldGiveTheRoleBackToAPredecessorThatWasDown() {
         closedWithout(
@@ -101,7 +110,7 @@ class DeadEndsTest {
                 Fix.NEXT_EPOCH_OPTION);
     }
 
-    /** H3: the only voter of the new rule is lost for good, and others are there. */
+    /** H3: the only voter of the new rule is permanently lost, but other nodes are available. */
     @Test
     void shouldTryAnotherRuleWhenTheNewRulesVoterIsLostForGood() {
         closedWithout(
@@ -114,7 +123,7 @@ class DeadEndsTest {
                 Fix.NEXT_EPOCH_OPTION);
     }
 
-    /** H4: the candidate is lost for good; w followed it, and has all that it had. */
+    /** H4: the candidate is permanently lost. w had followed it, and has all its WAL. */
     @Test
     void shouldPromoteADescendantOfACandidateThatIsLostForGood() {
         closedWithout(
@@ -127,7 +136,7 @@ class DeadEndsTest {
                 Fix.NEXT_EPOCH_OPTION);
     }
 
-    /** H5: of two nodes only the old primary can acknowledge the marker. */
+    /** H5: in a two-node cluster, only the old primary can acknowledge the marker. */
     @Test
     void shouldLetTheOldPrimaryFollowBeforeTheSealWithTwoNodes() {
         closedWithout(
@@ -140,7 +149,7 @@ class DeadEndsTest {
                 Fix.UNSEALED_REJOINED);
     }
 
-    /** H5: the only voter has more than the candidate. */
+    /** H5: the only voter has more WAL than the candidate. */
     @Test
     void shouldRebuildAVoterThatIsAheadOfTheForkBeforeTheSeal() {
         closedWithout(
@@ -157,8 +166,8 @@ class DeadEndsTest {
     }
 
     /**
-     * H7, where a rule that counts cannot do without it: prepared, it is a standby again. It would
-     * be rebuilt before the seal.
+     * H7, when a rule that counts needs the killed candidate: {@code node prepare} turns it back
+     * into a standby. The fix for H5 would rebuild it before the seal, so it is disabled too.
      */
     @Test
     void shouldMakeWhoWasKilledInMidPromotionAStandbyAgain() {
@@ -174,7 +183,8 @@ class DeadEndsTest {
     }
 
     /**
-     * H7, where v was given up for w, the only voter of v's rule: prepared, w is a standby again.
+     * H7, after v was abandoned in favor of w, the only voter in v's rule: {@code node prepare}
+     * turns w back into a standby.
      */
     @Test
     void shouldMakeTheVoterOfAnEarlierCandidateAStandbyAgain() {
@@ -191,7 +201,10 @@ class DeadEndsTest {
                 Fix.UNFOLLOWED_FORGOTTEN);
     }
 
-    /** H7, and it was started without being prepared: it is rebuilt behind the old primary. */
+    /**
+     * H7, when the candidate was restarted without {@code node prepare}: it is rebuilt as a standby
+     * of the old primary.
+     */
     @Test
     void shouldRebuildWhoWasKilledInMidPromotionAndStarted() {
         closedWithout(
@@ -202,8 +215,8 @@ class DeadEndsTest {
     }
 
     /**
-     * H7, where v was given up for w, the only voter of v's rule, and w was started without being
-     * prepared.
+     * H7, after v was abandoned in favor of w, the only voter in v's rule, and w was restarted
+     * without {@code node prepare}.
      */
     @Test
     void shouldNotAskForTheVotersOfACandidateThatNobodyWasSentTo() {
@@ -220,7 +233,7 @@ class DeadEndsTest {
                 Fix.UNFOLLOWED_FORGOTTEN);
     }
 
-    /** H7, where nobody else may be promoted: the old primary takes the role back. */
+    /** H7, when no other node may be promoted: the old primary is re-adopted. */
     @Test
     void shouldGiveUpTheCandidateOfThreeNodesThatWasKilledInMidPromotion() {
         closedWithout(
@@ -230,7 +243,9 @@ class DeadEndsTest {
                 Fix.NEXT_EPOCH_OPTION);
     }
 
-    /** H9: it was promoted, and lets no standby in; the old primary stands where it was left. */
+    /**
+     * H9: the candidate was promoted but rejects every standby, and the old primary is unchanged.
+     */
     @Test
     void shouldGiveTheRoleBackWhereNobodyCanFollowTheCandidate() {
         closedWithout(
@@ -240,7 +255,10 @@ class DeadEndsTest {
                 Fix.UNFOLLOWED_GIVEN_BACK);
     }
 
-    /** Whoever may have what is lost is lost: nobody knows what was acknowledged. */
+    /**
+     * Every node that could have the candidate's commits is lost, so it is unknown what was
+     * acknowledged.
+     */
     @Test
     void shouldStayClosedWhenACandidateAndItsVotersAreLost() {
         closed(

@@ -22,21 +22,21 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of truth: keys with revisions, and the decider's lease. Immutable.
+ * The simulated etcd: keys with revisions, and the decider's lease. Immutable.
  *
- * <p>The production code only ever asks whether a revision is the one that it read, and which of
- * two tokens is the higher: so revisions are counted anew where nobody remembers one, and the same
- * contents are the same store again, however they came about.
+ * <p>The production code only checks whether a revision is the one that it read, and which of two
+ * tokens is higher. Revisions are therefore renumbered whenever no task holds one, so that equal
+ * contents are the same state, however they were reached.
  */
 final class Etcd {
 
     private static final Map<String, Object> PARSED = new ConcurrentHashMap<>();
     private static final Map<Object, String> WRITTEN = new ConcurrentHashMap<>();
 
-    /** What is remembered of these; then it begins anew. */
+    /** The size at which each of the two caches above is cleared. */
     private static final int REMEMBERED = 50_000;
 
-    /** The steps of a journal that somebody decides by. */
+    /** The journal steps on which decisions depend. */
     private static final Set<String> DECISIVE =
             Set.of(
                     Journal.GIVEN_UP,
@@ -50,7 +50,7 @@ final class Etcd {
      * A key and its value.
      *
      * @param text the hash of the value
-     * @param leased whether it goes with the decider's lease
+     * @param leased whether the key is attached to the decider's lease
      */
     private record Entry(Store.RawEntry raw, long text, boolean leased) {
 
@@ -96,7 +96,7 @@ final class Etcd {
         this.open = read(Key.recovery(WorldSetup.CLUSTER)).filter(j -> !j.phase().terminal());
     }
 
-    /** An adopted cluster, and its first decider. */
+    /** Returns the etcd of an adopted cluster with its first decider. */
     static Etcd adopted(Topology topology) {
         EpochRecord first =
                 new EpochRecord(
@@ -111,7 +111,10 @@ final class Etcd {
         return new Etcd(entries, 2, 2, topology);
     }
 
-    /** Of a site that has never served: a copy of the other's topology. */
+    /**
+     * Returns the etcd of a site that has never been active, which has a copy of the other site's
+     * topology.
+     */
     static Etcd following(Topology topology) {
         SortedMap<String, Entry> entries = new TreeMap<>();
         put(entries, write(Key.topology(WorldSetup.CLUSTER), topology), 1);
@@ -119,9 +122,9 @@ final class Etcd {
     }
 
     /**
-     * Before adoption.
+     * Returns the etcd of a cluster that is not yet adopted.
      *
-     * @param planned what it will come to
+     * @param planned the topology that the adoption will write
      */
     static Etcd empty(Topology planned) {
         return new Etcd(new TreeMap<>(), 2, 2, planned);
@@ -131,7 +134,10 @@ final class Etcd {
         return new Call.Write(key.path(), 0, json(value), false);
     }
 
-    /** The lease is lost with all that is bound to it, and the next decider has one. */
+    /**
+     * Returns the state after the lease and its attached keys have expired, and the next decider
+     * was elected.
+     */
     Etcd elected() {
         SortedMap<String, Entry> left = new TreeMap<>(entries);
         left.values().removeIf(Entry::leased);
@@ -139,8 +145,8 @@ final class Etcd {
     }
 
     /**
-     * These contents with every revision set back, for when nobody remembers one but those who lost
-     * the lease.
+     * Returns the same contents with all revisions reset. Valid only if no task holds a revision,
+     * except tasks whose decider has lost the lease.
      */
     Etcd countedAnew() {
         return revision == token ? this : countedAnew(new TreeMap<>(entries), token, topology);
@@ -163,9 +169,9 @@ final class Etcd {
     }
 
     /**
-     * The store after a transaction; empty when a guard does not hold (I1).
+     * Returns the state after a transaction, or empty if one of its conditions fails (I1).
      *
-     * @param fence the token of the decider that has to have the lease; 0: none has to
+     * @param fence the token of the decider that must hold the lease, or 0 if no lease is needed
      */
     Optional<Etcd> commit(long fence, List<Call.Write> writes) {
         if (fence != 0 && fence != token) {
@@ -196,17 +202,17 @@ final class Etcd {
         }
     }
 
-    /** The suspicion that stands, with the pools paused by it. */
+    /** Returns the stored suspicion, which makes the pools pause. */
     Optional<Suspicion> suspicion() {
         return read(Key.suspicion(WorldSetup.CLUSTER));
     }
 
-    /** Why the decider does not go on, as it said last. */
+    /** Returns the decider's latest refusal. */
     Optional<Refusal> refusal() {
         return read(Key.refusal(WorldSetup.CLUSTER));
     }
 
-    /** What the decider has found out of the two sites. */
+    /** Returns the decider's record of the state of the two sites. */
     SiteRecord site() {
         return read(Key.site(WorldSetup.CLUSTER)).orElse(SiteRecord.NONE);
     }
@@ -220,12 +226,14 @@ final class Etcd {
         return revision;
     }
 
-    /** The create revision of the decider's key: who decides now. */
+    /** Returns the create revision of the decider's key, which identifies the current decider. */
     long token() {
         return token;
     }
 
-    /** What is sealed; before adoption what it will come to. */
+    /**
+     * Returns the sealed topology or, before the adoption, the one that the adoption will write.
+     */
     Topology topology() {
         return topology;
     }
@@ -234,7 +242,7 @@ final class Etcd {
         return adopted;
     }
 
-    /** The journal of a recovery that is not over. */
+    /** Returns the journal of the recovery in progress. */
     Optional<Journal> open() {
         return open;
     }
@@ -243,7 +251,7 @@ final class Etcd {
         return epochs;
     }
 
-    /** The highest epoch that was ever begun. */
+    /** Returns the highest epoch that was ever started. */
     int highestEpoch() {
         return highestEpoch;
     }
@@ -252,7 +260,7 @@ final class Etcd {
         return hash;
     }
 
-    /** The stored form, without how long each step took. */
+    /** Returns the JSON to store for a value, without the durations of journal steps. */
     static String json(Object value) {
         Object timeless =
                 switch (value) {
@@ -285,7 +293,7 @@ final class Etcd {
         return only(DECISIVE::contains, journal);
     }
 
-    /** A journal with these of its steps, and without their times. */
+    /** Returns a copy of the journal that has only the matching steps, without their times. */
     static Journal only(Predicate<String> steps, Journal journal) {
         List<Journal.Step> told = new ArrayList<>();
         for (Journal.Step step : journal.steps()) {
@@ -315,7 +323,7 @@ final class Etcd {
         return type.cast(known);
     }
 
-    /** A write, for a trace. */
+    /** Describes a write for a trace. */
     static String told(String path, @Nullable String json) {
         if (json != null && path.equals(Key.recovery(WorldSetup.CLUSTER).path())) {
             Journal journal = value(json, Journal.class);

@@ -17,10 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every order of events at small sizes, the nearest first: nothing acknowledged is lost. Each size
- * has its share of the time, and what those before it left of theirs; one that is not through then
- * is left there. {@code -Dmodel.explore} are the seconds for all of them, {@code -Dmodel.size} is
- * the beginning of the names of those that are explored.
+ * Tests that no acknowledged commit is lost, by a breadth-first search of every order of events in
+ * small configurations ({@link Size}). Each size gets its share of the time, plus what earlier
+ * sizes did not use, and stops when that time is over. {@code -Dmodel.explore} sets the total time
+ * in seconds, and {@code -Dmodel.size} selects the sizes by a prefix of their names.
  */
 class ExplorationTest {
 
@@ -48,7 +48,10 @@ class ExplorationTest {
         BOTH_CORES.shutdownNow();
     }
 
-    /** When a size has to be through: as much for it as for each that comes after it. */
+    /**
+     * Returns the deadline for the next size, which gets as much time as each of the remaining
+     * ones.
+     */
     private static long share(long deadline) {
         int takenFirst = LEFT.getAndDecrement();
         long now = System.nanoTime();

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every world that can come of one, the nearest first: the first violation that is found has a
- * shortest trace.
+ * Searches all states that are reachable from a start state, breadth-first, so that the first
+ * violation found has a shortest trace.
  */
 final class Explorer {
 
@@ -25,17 +25,17 @@ final class Explorer {
     private final Hashes seen = new Hashes();
     private final Queue<Reached> next = new ArrayDeque<>();
 
-    /** A world with the way to it. */
+    /** A state, and the moves that led to it. */
     private record Reached(World world, @Nullable Way way) {}
 
     private record Way(@Nullable Way before, Move move) {}
 
     /**
-     * What was found.
+     * The result of a search.
      *
-     * @param complete whether all worlds were seen
-     * @param violation what went wrong; null: nothing
-     * @param trace the moves that lead there
+     * @param complete whether all reachable states were visited
+     * @param violation the violation that was found, or null
+     * @param trace the moves that lead to the violation
      */
     record Found(
             int worlds,
@@ -71,13 +71,14 @@ final class Explorer {
     }
 
     /**
-     * Explores.
+     * Creates an explorer.
      *
-     * @param bound how many worlds at most
-     * @param unaware whether deciders go on without their lease
-     * @param lost nodes that stay lost when the faults stop
-     * @param healEach each so many-th world is healed; 0: none
-     * @param considered which moves are of interest
+     * @param bound the maximum number of states
+     * @param unaware whether a decider may continue after it has lost its lease
+     * @param lost the nodes that stay down when the faults stop
+     * @param healEach the interval, in states, at which to check that the cluster recovers; 0 for
+     *     never
+     * @param considered selects the moves to explore
      */
     Explorer(
             int bound,
@@ -92,7 +93,7 @@ final class Explorer {
         this.considered = considered;
     }
 
-    /** Explores no longer than until then, by {@link System#nanoTime}. */
+    /** Sets the deadline of the search, as a value of {@link System#nanoTime}. */
     Explorer until(long nanos) {
         deadline = nanos;
         return this;

@@ -9,7 +9,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** An old primary that followed a candidate is a voter like any other (docs/decisions/0045). */
+/**
+ * Tests that an old primary that has followed a candidate is treated like any other voter
+ * (docs/decisions/0045).
+ */
 class FormerPrimaryTest {
 
     private static final int HISTORIES = Integer.getInteger("model.former", 50);
@@ -21,8 +24,8 @@ class FormerPrimaryTest {
     }
 
     /**
-     * w is lost after it had v chosen; p comes back behind v, and acknowledges; v is lost before
-     * the seal. Nobody but p knows what v has acknowledged.
+     * w is lost after v was chosen. p comes back as a standby of v and acknowledges its WAL, and v
+     * is lost before the seal. Only p then has the commits that v acknowledged.
      */
     @Test
     void shouldAskAnOldPrimaryThatFollowedALostCandidate() {
@@ -39,7 +42,10 @@ class FormerPrimaryTest {
         assertThat(end.serves()).as(told).isTrue();
     }
 
-    /** Anything may happen while p is revoked for the first time, v's return included. */
+    /**
+     * Plays random events, including v's return, from the point at which p is revoked for the first
+     * time.
+     */
     @Test
     void shouldLoseNothingWhateverHappensThen() {
         // Given
@@ -64,7 +70,7 @@ class FormerPrimaryTest {
                         });
     }
 
-    /** p follows v, and has the marker of epoch 3, which is not sealed. */
+    /** Returns a scenario in which p follows v, and has the marker of the unsealed epoch 3. */
     private static Scenario followed() {
         Scenario scenario = Scenario.in(WorldSetup.of(3, 1).withEarlyFence());
         scenario.event(Move.Event.KILLED, "p").begin(Task.What.RECOVER, "");

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.model;
 
 import java.util.Arrays;
 
-/** A set of 64-bit hashes, eight bytes each. */
+/** A compact set of 64-bit hashes, with eight bytes per slot. */
 final class Hashes {
 
     private long[] slots = new long[1 << 16];
@@ -12,7 +12,7 @@ final class Hashes {
         return size;
     }
 
-    /** Whether it was not there. */
+    /** Adds a hash, and returns whether it was new. */
     boolean add(long hash) {
         long value = hash == 0 ? 1 : hash;
         int at = slot(slots, value);

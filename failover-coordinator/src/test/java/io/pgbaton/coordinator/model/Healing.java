@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * The faults stop: every node that can comes back, a decider decides, what is under way arrives.
- * Does the cluster become healthy by itself?
+ * Checks that the cluster recovers by itself when the faults stop. Every node that is not lost
+ * restarts, a decider runs, and all pending calls and WAL are delivered.
  */
 final class Healing {
 
     private static final int LONGEST = 20_000;
 
-    /** What is kept in order is tried so often, and then it waits for something else. */
+    /** The maximum number of attempts at each maintenance task and at each node's restart. */
     private static final int TRIES = 3;
 
     private final World world;
@@ -38,18 +38,20 @@ final class Healing {
     }
 
     /**
-     * How it ended.
+     * The result of a run without faults.
      *
-     * @param serves whether a sealed primary takes and acknowledges writes, at one site and no more
-     * @param whole whether each other node follows it as well
-     * @param world as it is then
-     * @param moves what happened; a million of them are told by nobody
+     * @param serves whether a sealed primary accepts and acknowledges writes, at exactly one site
+     * @param whole whether all other nodes also follow that primary
+     * @param world the final state
+     * @param moves the moves that were made; converted to text only on demand, because that is
+     *     rarely needed
      */
     record End(boolean serves, boolean whole, World world, List<Object> moves) {
 
         /**
-         * The dead end that is known (docs/model.md): the site that takes has lost its candidate in
-         * mid-promotion, which was then started without {@code node prepare}.
+         * Returns whether this is the known dead end (docs/model.md): the candidate at the site
+         * that is becoming active was killed in mid-promotion, and was then started without {@code
+         * node prepare}.
          */
         boolean needsAPerson() {
             return !serves
@@ -78,9 +80,9 @@ final class Healing {
     }
 
     /**
-     * Goes on without faults until nothing changes any more.
+     * Runs the model without faults until its state no longer changes.
      *
-     * @param lost nodes that never come back
+     * @param lost the nodes that never come back
      */
     static End of(World from, Set<Integer> lost) {
         World world = from.copy();
@@ -141,7 +143,7 @@ final class Healing {
         return came;
     }
 
-    /** Nodes come back: prepared where they are; a fenced old primary is restarted for that. */
+    /** Starts one stopped node through {@code node prepare}, and returns whether one started. */
     private boolean returns() {
         for (int i = 0; i < world.nodes.length; i++) {
             if (!lost.contains(i) && happens(Move.OfNode.of(Move.Event.PREPARED, i))) {
@@ -171,7 +173,10 @@ final class Healing {
         return false;
     }
 
-    /** The restart command: whoever cannot be what it is comes back, and is prepared. */
+    /**
+     * Simulates {@code restart.command}: stops one node that must be rebuilt, so that it restarts
+     * through {@code node prepare}. Returns whether there was one.
+     */
     private boolean restarts() {
         for (int i = 0; i < world.nodes.length; i++) {
             boolean wanted =
@@ -185,7 +190,10 @@ final class Healing {
         return false;
     }
 
-    /** Of a sealed epoch: a fenced primary that is none any more, a standby that left the line. */
+    /**
+     * Returns whether the epoch is sealed, and the node is a fenced old primary or a diverged
+     * standby.
+     */
     private boolean misplaced(int i) {
         Node node = world.nodes[i];
         return world.etcd.open().isEmpty()
@@ -196,7 +204,10 @@ final class Healing {
                         : node.readOnly);
     }
 
-    /** While a marker is not acknowledged: a voter that is one of these. */
+    /**
+     * Returns whether an unacknowledged marker needs this voter, which is not a standby or must be
+     * recloned.
+     */
     private boolean waitedFor(int i) {
         return world.etcd
                         .open()

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Long random histories; what goes wrong is told with its seed. {@code -Dmodel.seed} is the first
- * one, {@code -Dmodel.histories} and {@code -Dmodel.seconds} say when to stop.
+ * Plays long random histories, and reports a failure with its seed. {@code -Dmodel.seed} sets the
+ * first seed, and {@code -Dmodel.histories} and {@code -Dmodel.seconds} limit the run.
  */
 class HistoriesTest {
 
@@ -57,7 +57,10 @@ class HistoriesTest {
                 healed.get(), (System.nanoTime() - began) / 1e9);
     }
 
-    /** Plays until there are enough, or one went wrong; what went wrong. */
+    /**
+     * Plays histories until a limit is reached or one fails. Returns the failure's description, or
+     * an empty string.
+     */
     private String play() {
         List<World> starts = setups().stream().map(HistoriesTest::start).toList();
         for (long seed = next.getAndIncrement();

@@ -3,12 +3,15 @@ package io.pgbaton.coordinator.model;
 import io.pgbaton.cluster.domain.Topology;
 import java.util.Map;
 
-/** What must never be. */
+/** The safety properties that the model checks. A failed check sets {@link World#violation}. */
 final class Invariants {
 
     private Invariants() {}
 
-    /** A commit is about to be acknowledged: it must be on the line of all the others. */
+    /**
+     * Checks that a commit that is about to be acknowledged is in one WAL history with all other
+     * acknowledged commits.
+     */
     static void acknowledged(World world, Wal record) {
         for (Map.Entry<Integer, Wal> other : world.acknowledged.entrySet()) {
             Wal known = other.getValue();
@@ -25,7 +28,9 @@ final class Invariants {
         }
     }
 
-    /** A node was just promoted: nobody else may have been, in the same epoch (I10). */
+    /**
+     * Checks, after a node's promotion, that no other node was promoted in the same epoch (I10).
+     */
     static void promoted(World world, int node) {
         Wal mine = world.nodes[node].log;
         for (Node other : world.nodes) {
@@ -39,7 +44,10 @@ final class Invariants {
         }
     }
 
-    /** After each step: the sealed primary has every commit that was acknowledged so far. */
+    /**
+     * Checks, after each step, that the sealed primary has every commit that was acknowledged so
+     * far.
+     */
     static void check(World world) {
         if (world.violation != null) {
             return;
@@ -47,7 +55,8 @@ final class Invariants {
         check(world, world.etcd.topology());
         if (world.farEtcd != null) {
             check(world, world.farEtcd.topology());
-            // Where a fix is off, what comes of it is to be seen.
+            // Skipped if a fix is disabled, so that the test can observe the resulting loss of
+            // commits.
             if (world.cluster.setup.off().isEmpty()
                     && leads(world.cluster, world.etcd)
                     && leads(world.cluster.far, world.farEtcd)) {
@@ -57,7 +66,8 @@ final class Invariants {
     }
 
     /**
-     * Whether a site's store lets it give the writes to a node, or says that one has them (I15).
+     * Returns whether a site's etcd allows the site to promote a node, or names one of its nodes as
+     * the primary (I15).
      */
     private static boolean leads(Cluster site, Etcd store) {
         return store.open()

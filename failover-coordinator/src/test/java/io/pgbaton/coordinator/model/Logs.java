@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a server tells of its log. */
+/** Builds a simulated server's responses about its WAL. */
 final class Logs {
 
     private Logs() {}
 
-    /** The history file of a timeline. */
+    /** Returns the history file of a timeline. */
     static String history(Wal log, int timeline) {
         StringBuilder file = new StringBuilder();
         long switched = 0;
@@ -22,7 +22,7 @@ final class Logs {
             last = w.timeline;
             switched = w.end();
         }
-        // Only where a node is told to lie about its timeline.
+        // The extra line is needed only if a disabled fix makes the node report a false timeline.
         return last < timeline ? file.append(line(last, switched)).toString() : file.toString();
     }
 
@@ -31,16 +31,16 @@ final class Logs {
     }
 
     /**
-     * The rows of pgbaton.epoch.
+     * Returns the rows of pgbaton.epoch.
      *
-     * @param truly otherwise each is told to follow the newest promotion, so that none tells two
-     *     logs apart
+     * @param truly if false, every marker is reported as following the newest promotion, so that
+     *     markers cannot distinguish two WAL histories
      */
     static Reply markers(Wal log, boolean truly) {
         return new Reply.Answer(new Rows(List.of("epoch", "node", "lsn"), rows(log, truly)));
     }
 
-    /** Where the log of a standby ends, and its newest marker. */
+    /** Returns the end of a standby's WAL, and its newest marker. */
     static Reply position(Wal log, boolean truly) {
         List<List<@Nullable String>> markers = rows(log, truly);
         if (markers.isEmpty()) {

@@ -18,16 +18,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a decider begins: all that it may, and what it does by the production code's {@link
- * NextStep}.
+ * Determines the tasks of the simulated decider: all those that it may start, and the one that it
+ * does start according to the production code's {@link NextStep}.
  */
 final class ModelDecider {
 
     private ModelDecider() {}
 
     /**
-     * All that it may begin now. A recovery may begin, and a candidate may be given up, whenever
-     * the dry check passes: no safety rests on the verdict.
+     * Returns all tasks that the decider may start now. It may start a recovery or abandon a
+     * candidate whenever the dry check passes, because safety does not depend on the verdict.
      */
     static List<Task> mayBegin(World world) {
         List<Task> tasks = new ArrayList<>();
@@ -76,7 +76,7 @@ final class ModelDecider {
         return false;
     }
 
-    /** Whoever follows need not be recloned any more. */
+    /** Adds tasks that remove nodes from the reclone list once they follow the primary. */
     private static void arrivals(World world, List<Task> tasks) {
         long sealed = world.etcd.topology().epoch().number();
         for (EpochRecord record : world.etcd.epochs()) {
@@ -143,7 +143,9 @@ final class ModelDecider {
         return task(world, Task.What.CHANGE_RULE, "", rule, false);
     }
 
-    /** Whether one more may be done beside the decider's own thread. */
+    /**
+     * Returns whether the budget allows one more background task besides the decider's main thread.
+     */
     private static boolean free(World world) {
         int running = 0;
         for (RunningTask proc : world.procs) {
@@ -188,7 +190,7 @@ final class ModelDecider {
         }
     }
 
-    /** Streams from this epoch's primary, through this epoch's slot. */
+    /** Returns whether a node streams from this epoch's primary, through this epoch's slot. */
     static boolean follows(World world, int node) {
         return world.nodes[node].from == world.primary()
                 && world.nodes[node]
@@ -199,7 +201,7 @@ final class ModelDecider {
                                         world.etcd.topology().epoch(), world.cluster.name(node)));
     }
 
-    /** Whether any epoch's record has it as one that may only be recloned. */
+    /** Returns whether a node is on any epoch's reclone list. */
     static boolean onRecord(World world, int node) {
         return world.etcd.epochs().stream()
                 .anyMatch(record -> record.toReclone().contains(world.cluster.name(node)));
@@ -216,9 +218,9 @@ final class ModelDecider {
     }
 
     /**
-     * What it does begin, where all can be seen.
+     * Returns the task that the decider starts if it can observe every node.
      *
-     * @param stuck whether it has gone on with the open journal in vain
+     * @param stuck whether it has already tried to continue the open journal, without success
      */
     static Optional<Task> next(World world, boolean stuck) {
         if (!world.etcd.adopted()) {
@@ -270,7 +272,10 @@ final class ModelDecider {
                 : Optional.empty();
     }
 
-    /** What it keeps in order meanwhile, where the primary serves; in the order of its rounds. */
+    /**
+     * Returns the maintenance tasks that are due while the primary is running, in the order in
+     * which the real decider runs them.
+     */
     static List<Task> keeping(World world) {
         List<Task> tasks = new ArrayList<>();
         if (world.etcd.adopted() && world.etcd.open().isEmpty() && serves(world, world.primary())) {
@@ -301,7 +306,7 @@ final class ModelDecider {
                                 .isPresent();
     }
 
-    /** Without whom the open journal cannot go on. */
+    /** Returns the node without which the open journal cannot continue. */
     private static String needed(Journal open) {
         Journal.Candidate candidate = open.candidate();
         return candidate == null ? open.oldPrimary() : candidate.node();

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The model's decider begins what the production code's rounds would, and in their order. */
+/** Tests that the simulated decider starts the same tasks as the real one, in the same order. */
 class ModelDeciderTest {
 
     private static final WorldSetup FOUR = WorldSetup.of(4, 2);
@@ -69,7 +69,10 @@ class ModelDeciderTest {
         assertKeeps(scenario.world());
     }
 
-    /** Whatever else is out of order: an open journal comes first, and alone. */
+    /**
+     * An open journal takes precedence over every other problem, and nothing else is started
+     * alongside it.
+     */
     @Test
     void shouldGoOnWithAnOpenJournalBeforeAnythingElse() {
         // Given
@@ -97,7 +100,10 @@ class ModelDeciderTest {
         assertBegins(scenario.world(), "abandon");
     }
 
-    /** Standbys are sent to the primary, then the rule is looked at, then strays are fenced. */
+    /**
+     * Standbys are repointed first, then the quorum rule is updated, and then stray primaries are
+     * fenced.
+     */
     @Test
     void shouldKeepOrderInTheOrderOfARound() {
         // Given
@@ -111,7 +117,10 @@ class ModelDeciderTest {
         assertKeeps(scenario.world(), "repair x", "change_rule ANY 1[w]", "fence_stray p");
     }
 
-    /** One thing at a time on the decider's own thread; repairs and fences beside it. */
+    /**
+     * The decider's main thread runs one task at a time. Only repairs and fences run in the
+     * background.
+     */
     @Test
     void shouldDoOneThingAtATime() {
         // Given

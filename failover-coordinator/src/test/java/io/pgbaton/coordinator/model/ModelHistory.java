@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One long random history: everything may happen in any order, deciders that lost their lease go on
- * unaware, and in the end the faults stop and the cluster must heal.
+ * One long random history. Events happen in any order, and deciders may continue after losing their
+ * lease. At the end the faults stop, and the cluster must recover.
  */
 final class ModelHistory {
 
@@ -16,7 +16,7 @@ final class ModelHistory {
     private final Random random;
     private final List<Move> trace = new ArrayList<>();
 
-    /** What may be begun, as long as no move has come about; null: not asked yet. */
+    /** The tasks that may be started, cached until the next move; null if not yet computed. */
     private @Nullable List<Task> mayBegin;
 
     private ModelHistory(World world, long seed) {
@@ -25,11 +25,11 @@ final class ModelHistory {
     }
 
     /**
-     * How it went.
+     * The result of a history.
      *
-     * @param violation what went wrong; null: nothing
-     * @param serves whether it healed: its primary acknowledges
-     * @param whole whether every node follows it
+     * @param violation the violation that occurred, or null
+     * @param serves whether the cluster recovered, so that its primary acknowledges commits
+     * @param whole whether every node follows that primary
      * @param needsAPerson see {@link Healing.End#needsAPerson}
      */
     record End(
@@ -54,7 +54,7 @@ final class ModelHistory {
         }
     }
 
-    /** One history of so many moves, from a seed. */
+    /** Plays one history with the given seed and number of moves. */
     static End of(World start, long seed, int moves) {
         return new ModelHistory(start.copy(), seed).run(moves);
     }
@@ -82,7 +82,10 @@ final class ModelHistory {
                 end.moves());
     }
 
-    /** A move that came about; null: none would, which is most unlikely. */
+    /**
+     * Makes a random move and returns it. Returns null in the unlikely case that no attempt finds a
+     * possible move.
+     */
     private @Nullable Move any() {
         mayBegin = null;
         for (int attempt = 0; attempt < 1000; attempt++) {
@@ -95,8 +98,8 @@ final class ModelHistory {
     }
 
     /**
-     * A move to another site is long: what would use the budget up before it, or end it at once, is
-     * mostly left for later.
+     * Returns whether to skip a move. A site switchover takes many moves, so moves that would
+     * exhaust the budget before it, or end it at once, are usually skipped.
      */
     private boolean isPutOff(Move move) {
         if (world.farEtcd == null) {

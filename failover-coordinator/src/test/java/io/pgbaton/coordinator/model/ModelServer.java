@@ -12,55 +12,56 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As much SQL as the production code sends: what each statement does to a {@link Node}, and what it
- * answers. A statement that is not known here fails loudly: the model has to learn it.
+ * Interprets the SQL that the production code sends: the effect of each statement on a {@link
+ * Node}, and its result. An unknown statement throws an exception, and must be added here.
  */
 final class ModelServer {
 
     private static final Map<String, Statement> PARSED = new ConcurrentHashMap<>();
     private static final Map<String, String> SHORTENED = new ConcurrentHashMap<>();
 
-    /** What a statement is, as far as the order of events goes. */
+    /** The relevance of a statement to the order of events. */
     enum Sort {
-        /** It only looks. */
+        /** The statement only reads. */
         LOOK,
-        /** It changes something that nobody else acts on before another statement. */
+        /** The statement makes a change that has no effect on others until a later statement. */
         QUIET,
-        /** It changes something: others may come before it. */
+        /** The statement makes a visible change, so other events are tried before and after it. */
         LOUD
     }
 
-    /** What happens where a statement that waits for something has waited long enough. */
+    /** The behavior of a statement that waits for a condition, when its wait times out. */
     enum Patience {
-        /** It does not wait. */
+        /** The statement does not wait. */
         NONE,
-        /** Its step goes on with the answer as it is. */
+        /** The statement returns its current result, and the step continues. */
         ANSWERS,
-        /** Its step fails, and the session with it. */
+        /** The step fails, and so does the session. */
         FAILS
     }
 
     /**
-     * A statement.
+     * A parsed statement.
      *
-     * @param effect what it does and answers; null: what it waits for is not so yet
+     * @param effect executes the statement and returns its result, or null if its condition is not
+     *     yet true
      */
     record Statement(Sort sort, Patience patience, Effect effect) {}
 
-    /** What a statement does to a node. */
+    /** The effect of a statement on a node. */
     @FunctionalInterface
     interface Effect {
         @Nullable Reply on(Sent sent);
     }
 
     /**
-     * A statement that arrived.
+     * A statement that has arrived at a node.
      *
-     * @param world to be changed in place
-     * @param node whose
-     * @param proc who sent it
-     * @param call with which call
-     * @param late whether it has waited long enough
+     * @param world the state, which is changed in place
+     * @param node the node that received the statement
+     * @param proc the task that sent it
+     * @param call the call that carries it
+     * @param late whether its wait has timed out
      */
     record Sent(World world, int node, RunningTask proc, Call.Query call, boolean late) {
 
@@ -80,7 +81,10 @@ final class ModelServer {
             return world.cluster.setup.has(fix);
         }
 
-        /** The answer, or not yet. */
+        /**
+         * Returns the condition as the result, or null if the condition is false and the wait has
+         * not timed out.
+         */
         @Nullable Reply when(boolean so) {
             return so || late ? Reply.is(so) : null;
         }
@@ -98,7 +102,7 @@ final class ModelServer {
         return known;
     }
 
-    /** How a statement reads in a trace. */
+    /** Returns the abbreviated form of a statement for a trace. */
     static String shortened(String sql) {
         return SHORTENED.computeIfAbsent(sql, ModelServer::shorten);
     }
@@ -131,7 +135,8 @@ final class ModelServer {
             return look(s -> Copy.facts(s, false));
         }
         if (sql.contains(" as rewindable")) {
-            // It asks for privileges on what other statements do.
+            // Checked first, because this query tests privileges and so contains parts of other
+            // statements.
             long grants = GRANT.matcher(sql).results().count();
             return look(s -> Survey.facts(s, grants));
         }
@@ -228,7 +233,7 @@ final class ModelServer {
         return null;
     }
 
-    /** Whether no other task has a control session on the node, which would have its lock. */
+    /** Returns whether no other task has a control session on the node, and so holds its lock. */
     private static boolean isFree(Sent s) {
         for (RunningTask other : s.world.procs) {
             for (String session : other.execution().sessions) {
@@ -259,7 +264,7 @@ final class ModelServer {
                     });
         }
         if (sql.contains("as delays")) {
-            // The model has no delay, and no operator who pauses replay.
+            // The model has neither replay delays nor operators who pause replay.
             return look(s -> Reply.row("paused,delays", s.state().pauseAsked ? "t" : "f", "f"));
         }
         if (sql.contains("as receivers")) {
@@ -297,12 +302,15 @@ final class ModelServer {
         return Wal.lsn(s.state().log.end());
     }
 
-    /** Whether markers are told as they are, or so that a repair compares numbers alone. */
+    /**
+     * Returns whether markers are reported truthfully. If not, a repair can compare only timeline
+     * numbers and LSNs.
+     */
     private static boolean truly(Sent s) {
         return s.has(Fix.MARKERS_COMPARED) || s.proc.execution().task().what() != Task.What.REPAIR;
     }
 
-    /** Refused where a promotion is under way (T7). */
+    /** Requests a replay pause, which fails while a promotion is in progress (T7). */
     private static Reply pause(Sent s) {
         if (!s.state().standby || s.state().promoting) {
             return Reply.error("55000");
@@ -312,7 +320,10 @@ final class ModelServer {
         return Reply.one("");
     }
 
-    /** Answers as soon as something has come of what was asked last. */
+    /**
+     * Returns the state of the handshake once the last request has taken effect, and null until
+     * then.
+     */
     private static @Nullable Reply handshake(Sent s) {
         Node node = s.state();
         boolean receiver = node.from >= 0;
@@ -368,7 +379,7 @@ final class ModelServer {
 
     private static @Nullable Statement primary(String sql) {
         if (sql.contains("wal_status = 'lost'")) {
-            // A primary of the model keeps all its WAL.
+            // A simulated primary never removes WAL.
             return look(s -> Reply.is(false));
         }
         if (sql.startsWith("select pg_drop_replication_slot")) {

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of a {@link Node}: written to its files, read by its postmaster, asked for. */
+/** Simulates the statements that write, reload and read the settings of a {@link Node}. */
 final class ModelSettings {
 
     private static final Pattern NAMES =
@@ -19,7 +19,9 @@ final class ModelSettings {
 
     private ModelSettings() {}
 
-    /** ALTER SYSTEM SET; loaded by nobody yet. */
+    /**
+     * Returns the statement {@code ALTER SYSTEM SET}, which changes only the configuration file.
+     */
     static ModelServer.Statement set(String name, String value) {
         ModelServer.Effect effect =
                 s -> {
@@ -61,7 +63,7 @@ final class ModelSettings {
                 && s.call().thread().equals("main");
     }
 
-    /** A setting as the files have it. */
+    /** Returns a setting's value in the configuration file. */
     static Reply file(ModelServer.Sent s, String name) {
         String value = value(s, name);
         return value.isEmpty() && !name.equals("primary_conninfo")
@@ -69,7 +71,7 @@ final class ModelSettings {
                 : Reply.one(value);
     }
 
-    /** Several of them. */
+    /** Returns several settings' values in the configuration file. */
     static Reply files(ModelServer.Sent s, List<String> names) {
         List<List<@Nullable String>> rows = new ArrayList<>();
         for (String name : names) {
@@ -102,7 +104,7 @@ final class ModelSettings {
         return epoch(promised) + "_" + s.proc().execution().task().token();
     }
 
-    /** The epoch of a promise; 0: none. */
+    /** Returns the epoch of a promise, or 0 if there is no promise. */
     static int epoch(String promised) {
         return promised.isEmpty()
                 ? 0
@@ -110,8 +112,9 @@ final class ModelSettings {
     }
 
     /**
-     * Statements that ask for settings as they are loaded. A session that was there before may have
-     * read the files before its postmaster did [T12]; a new one has the postmaster's.
+     * Parses the statements that reload settings or read their loaded values. An existing session
+     * may have read the files before the postmaster did [T12], while a new session has the
+     * postmaster's values.
      */
     static ModelServer.@Nullable Statement read(String sql) {
         if (sql.equals("select pg_reload_conf()")) {
@@ -163,7 +166,10 @@ final class ModelSettings {
         return clients(sql);
     }
 
-    /** Whether a standstill is told that its fence is loaded everywhere, whatever is true. */
+    /**
+     * Returns whether a disabled fix makes the model report to a switchover that its fence is
+     * loaded everywhere, whether or not it is.
+     */
     static boolean standstillLies(World world, RunningTask proc, int node) {
         WorldSetup setup = world.cluster.setup;
         return (!setup.has(Fix.STANDSTILL_FENCES) || !setup.has(Fix.STANDSTILL_PROVEN))
@@ -177,7 +183,10 @@ final class ModelSettings {
         return standstillLies(s.world(), s.proc(), s.node());
     }
 
-    /** Clients end at once where they are asked to: they are no part of the model. */
+    /**
+     * Parses the statements about client sessions. Clients are not modeled, so they always appear
+     * to have ended.
+     */
     private static ModelServer.@Nullable Statement clients(String sql) {
         if (sql.equals("select clock_timestamp()::text")) {
             return ModelServer.look(s -> Reply.one("2026-01-01 00:00:00+00"));

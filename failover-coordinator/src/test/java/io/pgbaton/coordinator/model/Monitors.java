@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What all health-monitors see, where nothing stands between them and the nodes. */
+/**
+ * Builds the evidence that the health-monitors would report if they could all reach every running
+ * node.
+ */
 final class Monitors {
 
-    /** Longer than any threshold of the verdict. */
+    /** A duration in milliseconds that exceeds every threshold of the verdict. */
     private static final long LONG = 60_000;
 
     private Monitors() {}

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One thing that may happen next. {@link Moves} says which may. */
+/** One possible next event in the model. {@link Moves} enumerates them. */
 sealed interface Move {
 
-    /** Happens, in a world that is changed in place; whether it came about. */
+    /** Applies the move to the state, in place, and returns whether the move was possible. */
     boolean happen(World world);
 
-    /** What happens to one node by itself. */
+    /** An event on one node that is not a decider's call. */
     enum Event {
         COMMITS("a client commits on"),
         ACKNOWLEDGES("ACKNOWLEDGED by"),
@@ -36,7 +36,7 @@ sealed interface Move {
         }
     }
 
-    /** Something happens to a node. */
+    /** An event on the given node. */
     record OfNode(Event event, int node) implements Move {
 
         private static final OfNode[][] ALL = all();
@@ -51,7 +51,7 @@ sealed interface Move {
             return all;
         }
 
-        /** One that was made once, and is used again. */
+        /** Returns a cached instance. */
         static OfNode of(Event event, int node) {
             return ALL[event.ordinal()][node];
         }
@@ -68,10 +68,12 @@ sealed interface Move {
     }
 
     /**
-     * A call of a decider arrives and is answered; whatever only looks after that, too.
+     * The model executes a decider's call and responds to it, and also to the following calls whose
+     * order does not matter.
      *
-     * @param late it has waited long enough
-     * @param paid whether something that would still have come is not waited for
+     * @param late whether the call's wait has timed out
+     * @param paid whether the wait would still have succeeded, so that the timeout counts against
+     *     the budget
      */
     record Answer(int proc, Call call, boolean late, boolean paid, int variant) implements Move {
         @Override
@@ -101,7 +103,10 @@ sealed interface Move {
                             proc.at(proc.execution().after(world, proc, call.thread(), reply))));
         }
 
-        /** What only looks, or what nobody else could tell from what came before, comes at once. */
+        /**
+         * Responds immediately to the following calls that only read, or whose timing no other
+         * party could observe.
+         */
         private RunningTask quietly(World world, RunningTask from) {
             RunningTask now = from;
             for (Call next = quiet(world, now); next != null; next = quiet(world, now)) {
@@ -143,7 +148,10 @@ sealed interface Move {
             };
         }
 
-        /** An early fence that reaches nobody: nobody notices when it gives up. */
+        /**
+         * Returns whether this is a connection of an early fence that cannot reach the old primary,
+         * so that the time of its failure is irrelevant.
+         */
         private static boolean inVain(World world, Call.Connect connect) {
             return connect.thread().startsWith(TaskExecution.EARLY_FENCE)
                     && !world.cluster.setup.fenceReaches();
@@ -161,7 +169,7 @@ sealed interface Move {
         }
     }
 
-    /** The decider loses its lease, and another has it. */
+    /** The decider loses its lease, and another decider is elected. */
     record LeaseLost(RunningTask.State fate) implements Move {
         @Override
         public boolean happen(World world) {
@@ -178,9 +186,9 @@ sealed interface Move {
     }
 
     /**
-     * The decider begins something, and reads the store first.
+     * The decider starts a task, which first reads etcd.
      *
-     * @param variant where the store may answer differently: which
+     * @param variant selects the response if etcd has several possible ones
      */
     record Begin(Task task, int variant) implements Move {
         @Override
@@ -206,7 +214,7 @@ sealed interface Move {
         }
     }
 
-    /** What happens to the decider of one of two sites. */
+    /** A move that applies to the decider of one of two sites. */
     record At(Cluster site, Move move) implements Move {
         @Override
         public boolean happen(World world) {
@@ -220,7 +228,7 @@ sealed interface Move {
         }
     }
 
-    /** The link between the sites is cut, or heals. */
+    /** The link between the sites fails or recovers. */
     record Link(boolean cut) implements Move {
         @Override
         public boolean happen(World world) {
@@ -242,7 +250,7 @@ sealed interface Move {
         }
     }
 
-    /** A node's address begins to lead to an old copy of it, or leads back to the node. */
+    /** A node's address starts to point to an old copy of the node, or points to the node again. */
     record Redirect(int node) implements Move {
         @Override
         public boolean happen(World world) {
@@ -266,7 +274,7 @@ sealed interface Move {
         }
     }
 
-    /** The site that gives stops its old primary, which is no fault. */
+    /** The site that hands over the baton stops its old primary. This does not count as a fault. */
     record Stop() implements Move {
         @Override
         public boolean happen(World world) {
@@ -285,7 +293,7 @@ sealed interface Move {
         }
     }
 
-    /** The acknowledged commits with one more. */
+    /** Returns a copy of the acknowledged commits with one more record. */
     static Map<Integer, Wal> with(Map<Integer, Wal> acknowledged, Wal record) {
         Map<Integer, Wal> all = new TreeMap<>(acknowledged);
         all.put(record.epoch, record);

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** All that may happen next in a world. */
+/** Enumerates all moves that are possible in a state of the model. */
 final class Moves {
 
-    /** Which of them are tried. */
+    /** The interleavings of a decider's threads that are tried. */
     enum Choice {
         /**
-         * Threads of one decider one after the other, the first that can go on; the early fence at
-         * any time.
+         * Only the first thread that can continue is run, except for the early fence, which can run
+         * at any time.
          */
         IN_TURN,
-        /** Threads in any order. */
+        /** The threads run in any order. */
         ANY
     }
 
-    /** A move, and where it leads. */
+    /** A move, and the resulting state. */
     record Step(Move move, World world) {}
 
     private final World world;
@@ -38,21 +38,22 @@ final class Moves {
     }
 
     /**
-     * What may happen, and where it leads.
+     * Returns the possible moves, with their resulting states.
      *
-     * @param unaware whether a decider that lost its lease may go on
-     * @param considered which moves are of interest
+     * @param unaware whether a decider may continue after it has lost its lease
+     * @param considered selects the moves to try
      */
     static List<Step> of(World world, Choice choice, boolean unaware, Predicate<Move> considered) {
         return new Moves(world, choice, unaware, considered).all();
     }
 
     /**
-     * What goes on where nothing comes from outside: nodes and calls, or only what has been waited
-     * for long enough.
+     * Makes the first possible move that is not an external event: a response to a call, or an
+     * internal event on a node. If {@code late} is set, only calls are tried, with their waits
+     * timed out.
      *
-     * @param happens tries one of them
-     * @return whether one came about
+     * @param happens tries one move, and returns whether it was possible
+     * @return whether a move was made
      */
     static boolean withoutFaults(World world, boolean late, Predicate<Move> happens) {
         for (RunningTask proc : world.procs) {
@@ -91,8 +92,8 @@ final class Moves {
     }
 
     /**
-     * A rule is read by the recovery that comes next, and by nobody else: where worlds are explored
-     * none is changed any more in the last epoch.
+     * Returns whether the task is a rule change in the last epoch. Only a later recovery reads the
+     * rule, so the search skips such a change.
      */
     private boolean isReadByNobody(Task task) {
         return task.what() == Task.What.CHANGE_RULE && !world.at(task.cluster()).epochLeft();
@@ -109,7 +110,7 @@ final class Moves {
         return true;
     }
 
-    /** What a node does where nothing comes from outside. */
+    /** The events that happen on a node without an external cause. */
     static final List<Move.Event> BY_ITSELF =
             List.of(
                     Move.Event.READS_FILES,
@@ -123,8 +124,9 @@ final class Moves {
                     Move.Event.ACKNOWLEDGES);
 
     /**
-     * Without acknowledgements: no move depends on what was acknowledged, and the more was, the
-     * more must hold. So where worlds are explored a commit is acknowledged as soon as it may be.
+     * The internal events except acknowledgements. No move depends on what was acknowledged, and
+     * more acknowledgements only make the invariants stricter, so the search acknowledges each
+     * commit as early as possible.
      */
     private static final List<Move.Event> EXPLORED =
             BY_ITSELF.stream().filter(event -> event != Move.Event.ACKNOWLEDGES).toList();
@@ -202,7 +204,10 @@ final class Moves {
         return any;
     }
 
-    /** What is waited for may be given up where it would not come, or at a price. */
+    /**
+     * Tries timeouts of waiting calls. A timeout is free if nothing else can happen, and otherwise
+     * counts against the budget.
+     */
     private void waits(boolean free) {
         if (!free && world.budget.delays() == 0) {
             return;

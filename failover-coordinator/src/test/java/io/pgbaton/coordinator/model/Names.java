@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A value of {@code synchronous_standby_names}, as the server reads it. */
+/** A parsed value of {@code synchronous_standby_names}. */
 record Names(String text, int n, Set<String> standbys, long hash) {
 
     private static final Pattern ANY = Pattern.compile("ANY (\\d+) \\((.*)\\)");

@@ -3,15 +3,16 @@ package io.pgbaton.coordinator.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PostgreSQL server. Each setting exists several times: in the files, in the postmaster (what a
- * new connection sees), and in those children that act on it: the startup process (whom to follow)
- * and each walsender (whom to wait for).
+ * A simulated PostgreSQL server. Each setting has several copies: in the configuration files, in
+ * the postmaster (which is what a new connection sees), and in the child processes that use it.
+ * These are the startup process, for the upstream server, and each walsender, for the standbys to
+ * wait for.
  *
- * <p>Worlds share nodes: {@link World#change} copies one before it is changed.
+ * <p>Nodes are shared between states. {@link World#change} copies a node before it is changed.
  */
 final class Node implements Cloneable {
 
-    /** Settings that a node follows another by. */
+    /** The settings with which a node follows another. */
     record Upstream(String conninfo, String slot) {
         static final Upstream NONE = new Upstream("", "");
 
@@ -22,21 +23,27 @@ final class Node implements Cloneable {
 
     boolean up = true;
 
-    /** Whether standby.signal is there; a promotion takes it away. */
+    /** Whether standby.signal exists. A promotion removes it. */
     boolean standby;
 
-    /** It was killed in mid-promotion and has not run since; its control file still tells. */
+    /**
+     * Whether the node was killed in mid-promotion and has not run since, which its control file
+     * still shows.
+     */
     boolean halfPromoted;
 
-    /** pg_promote() was called, and nothing seen of it yet. */
+    /** Whether pg_promote() was called and has not yet taken effect. */
     boolean promoting;
 
-    /** The epoch that it was called in; another decider may have raised the promise since. */
+    /**
+     * The epoch in which pg_promote() was called. Another decider may have raised the promise
+     * since.
+     */
     int promotedFor;
 
     Wal log;
 
-    // --- the files
+    // --- the configuration files
     String promised = "";
     Upstream fileUpstream = Upstream.NONE;
     Names fileNames;
@@ -55,26 +62,30 @@ final class Node implements Cloneable {
     boolean paused;
 
     // --- its walreceiver, and the walsender at the other end
-    /** Whom it streams from; -1: there is no receiver. */
+    /** The node from which this one streams, or -1 if there is no WAL receiver. */
     int from = -1;
 
-    /** The startup process wants it to end. */
+    /** Whether the startup process has asked the WAL receiver to exit. */
     boolean receiverEnds;
 
-    /** What the walsender has loaded; null: there is none. */
+    /**
+     * The {@code synchronous_standby_names} that the walsender has loaded, or null if there is no
+     * walsender.
+     */
     @Nullable Names senderNames;
 
     /**
-     * How far the walsender sends before it reads the names anew; null: it has read them. A signal
-     * that was sent before a record was written is heeded before that record is sent.
+     * The WAL position up to which the walsender sends before it reloads its configuration, or null
+     * if no reload is pending. A signal that was sent before a record was written is handled before
+     * that record is sent.
      */
     @Nullable Wal senderReadsAt;
 
     // --- as a primary
-    /** The epoch whose slots it has; 0: none. */
+    /** The epoch whose replication slots the node has, or 0 if it has none. */
     int slots;
 
-    /** Of all that, as long as nobody changes it; 0: not known. */
+    /** The cached hash of the node's state, or 0 if it must be computed. */
     private long hash;
 
     Node(Wal log, Names names) {
@@ -93,7 +104,7 @@ final class Node implements Cloneable {
         }
     }
 
-    /** SIGKILL: the files and the flushed log stay. */
+    /** Simulates SIGKILL, which keeps the configuration files and the flushed WAL. */
     void kill() {
         up = false;
         promoting = false;
@@ -108,7 +119,7 @@ final class Node implements Cloneable {
         disconnect();
     }
 
-    /** Starts as it is. */
+    /** Starts the server without {@code node prepare}. */
     void start() {
         up = true;
         halfPromoted = false;
@@ -125,7 +136,7 @@ final class Node implements Cloneable {
         senderReadsAt = null;
     }
 
-    /** The promotion takes effect. */
+    /** Completes the promotion. */
     void promote(String self) {
         disconnect();
         promoting = false;
@@ -137,7 +148,7 @@ final class Node implements Cloneable {
         log = log.then(Wal.Kind.PROMOTION, promotedFor, self);
     }
 
-    /** It is about to be changed. */
+    /** Invalidates the cached hash before a change, and returns this node. */
     Node changing() {
         hash = 0;
         return this;

@@ -4,7 +4,7 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.SlotNames;
 import org.jspecify.annotations.Nullable;
 
-/** What happens to nodes by themselves. */
+/** Applies the events that happen on a node without a decider's call. */
 final class NodeEvents {
 
     private NodeEvents() {}
@@ -76,7 +76,7 @@ final class NodeEvents {
         return true;
     }
 
-    /** Every commit is acknowledged that may be. */
+    /** Acknowledges every commit that can be acknowledged. */
     static void acknowledge(World world) {
         for (int i = 0; i < world.nodes.length; i++) {
             happen(world, Move.Event.ACKNOWLEDGES, i);
@@ -84,8 +84,9 @@ final class NodeEvents {
     }
 
     /**
-     * The deepest record that this node wrote and that enough standbys have, as one of its
-     * walsenders counts: by the names that walsender has loaded (syncrep.c).
+     * Acknowledges the newest record that this node wrote and that enough standbys have. Any one
+     * walsender can release it, according to the {@code synchronous_standby_names} that this
+     * walsender has loaded (syncrep.c).
      */
     private static boolean acknowledges(World world, int node, Node now) {
         if (now.standby) {

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * A dead end that the exploration found, and that the production code leaves by now (docs/model.md,
- * "What it showed").
+ * Regression test for a dead end that the exhaustive search found (docs/model.md, "What it
+ * showed").
  */
 class PastTheForkTest {
 
@@ -17,7 +17,7 @@ class PastTheForkTest {
         QuietLogs.now();
     }
 
-    /** w is sent to v; a successor revokes it in the moment in which it connects. */
+    /** w is repointed to v, and the next decider revokes w just as it connects. */
     @Test
     void shouldCountAFollowerThatWasRevokedPastTheFork() {
         // Given

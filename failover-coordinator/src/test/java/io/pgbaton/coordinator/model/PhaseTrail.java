@@ -11,20 +11,20 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transitions that journals have made, epoch by epoch, as the store shows them after each step
- * of a world.
+ * Collects the phase transitions of each epoch's journal, by inspecting etcd after each step of the
+ * model.
  */
 final class PhaseTrail {
 
     private final SortedSet<String> taken = new TreeSet<>();
     private final Map<Epoch, RecoveryPhase> at = new HashMap<>();
 
-    /** Another world: its epochs are others. */
+    /** Starts a new history, whose epochs are unrelated to the earlier ones. */
     void begin() {
         at.clear();
     }
 
-    /** Takes a look at the store of the world that was begun. */
+    /** Records the transitions that etcd shows since the last call. */
     void saw(World world) {
         for (EpochRecord epoch : world.etcd.epochs()) {
             Journal ended = epoch.journal();
@@ -42,15 +42,15 @@ final class PhaseTrail {
         }
     }
 
-    /** All that was taken, as {@code REVOKING --> PROMOTING}. */
+    /** Returns all recorded transitions, in the form {@code REVOKING --> PROMOTING}. */
     SortedSet<String> taken() {
         return taken;
     }
 
     /**
-     * A transition as the specification's diagram has it.
+     * Formats a transition as in the specification's diagram.
      *
-     * @param from null: the epoch begins
+     * @param from the previous phase, or null at the start of an epoch
      */
     static String told(@Nullable RecoveryPhase from, RecoveryPhase to) {
         return (from == null ? "[*]" : from.name()) + " --> " + to;

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * The journal's transitions as the production code makes them, against the diagram of the
- * specification (docs/failover.md, "The journal and its successors"): which no drive has taken, and
- * which were taken although the diagram has them not.
+ * Compares the journal transitions that the production code makes with the diagram in the
+ * specification (docs/failover.md, "The journal and its successors"). Reports transitions that no
+ * scenario has made, and transitions that are not in the diagram.
  */
 class PhaseTransitionsTest {
 
@@ -95,13 +95,19 @@ class PhaseTransitionsTest {
         assertThat(trail.taken()).contains("[*] --> REVOKING");
     }
 
-    /** v, which was chosen, is lost together with its decider; the next one gives it up. */
+    /**
+     * Loses the candidate v together with the decider in this phase, so that the next decider
+     * abandons the epoch.
+     */
     private void abandons(RecoveryPhase phase) {
         Scenario scenario = lostIn(phase, begun(FOUR, Task.What.RECOVER, ""));
         goesOn(scenario.event(Move.Event.KILLED, "v").begin(Task.What.ABANDON, ""));
     }
 
-    /** The old primary is lost while it takes the role back, and w, for want of which, is there. */
+    /**
+     * Loses the old primary during its re-adoption, after w, whose absence caused the re-adoption,
+     * has come back.
+     */
     private void abandonsAReadoption() {
         Scenario scenario = begun(THREE, Task.What.RECOVER, "").event(Move.Event.KILLED, "w");
         lostIn(READOPTING, scenario).event(Move.Event.STARTS, "w");
@@ -114,7 +120,7 @@ class PhaseTransitionsTest {
         return Scenario.in(setup).begin(what, node);
     }
 
-    /** All goes on up to this phase, and its decider is lost. */
+    /** Runs the scenario up to this phase, and then stops its decider. */
     private Scenario lostIn(RecoveryPhase phase, Scenario scenario) {
         return watched(
                         scenario,
@@ -144,7 +150,7 @@ class PhaseTransitionsTest {
         }
     }
 
-    /** The arrows of the diagram; where an epoch ends is none. */
+    /** Returns the arrows of the diagram, except those to the final state. */
     private static SortedSet<String> specification() throws IOException {
         String text = Files.readString(SPECIFICATION);
         int diagram = text.indexOf("stateDiagram-v2");

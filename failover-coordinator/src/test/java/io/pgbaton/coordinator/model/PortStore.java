@@ -14,7 +14,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The store as the production code sees it: each call stops its thread until it is answered. */
+/**
+ * The {@link Store} that the production code uses in the model. Each call blocks its thread until
+ * the model responds.
+ */
 record PortStore(Function<Call, Reply> port) implements Store {
 
     @Override

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What the world answers to a call; the lies of the fixes that are switched off are told here. */
+/**
+ * Computes the model's response to each call, including the false responses that disable a {@link
+ * Fix}.
+ */
 final class Ports {
 
     private static final Set<Task.What> RECOVERY =
@@ -23,12 +26,12 @@ final class Ports {
     private Ports() {}
 
     /**
-     * Carries a call out.
+     * Executes a call.
      *
-     * @param world changed in place
-     * @param late whether the call has waited long enough for what it waits for
-     * @param variant where several answers are possible: which
-     * @return null when what it waits for is not so yet
+     * @param world the state, which is changed in place
+     * @param late whether the call's wait has timed out
+     * @param variant selects the response if there are several possible ones
+     * @return the response, or null if the call's condition is not yet true
      */
     static @Nullable Reply answer(
             World world, RunningTask proc, Call call, boolean late, int variant) {
@@ -65,7 +68,10 @@ final class Ports {
         return refused ? Reply.failed(NodeException.Kind.REFUSED) : new Reply.Connected();
     }
 
-    /** Whether a site that keeps the writes is told that this node has promised, unasked. */
+    /**
+     * Returns whether a disabled fix makes the model report, to a site that keeps the primary role,
+     * that this node's promise was raised although the node was not contacted.
+     */
     private static boolean pretends(RunningTask proc, String node) {
         WorldSetup setup = proc.site().setup;
         return proc.execution().task().what() == Task.What.KEEP
@@ -73,7 +79,10 @@ final class Ports {
                         || (!setup.has(Fix.EVERY_FAR_NODE) && !node.equals("y")));
     }
 
-    /** A postmaster reads its files before it takes a connection, where it was asked to [T13]. */
+    /**
+     * Responds to a ping. A postmaster with a pending reload reads its configuration files before
+     * it accepts a connection [T13].
+     */
     private static @Nullable Reply ping(
             World world, RunningTask proc, Call.Ping call, boolean late) {
         int index = world.cluster.index(call.node());
@@ -109,9 +118,10 @@ final class Ports {
     }
 
     /**
-     * What a call is answered at once that only looks; null: it waits for its turn.
+     * Returns the immediate response to a call that only reads, or null if the call must wait for
+     * its turn.
      *
-     * @param proc whose session it is; one that it has opened since is there
+     * @param proc the task that owns the session; a session that it has opened since counts as open
      */
     static @Nullable Reply look(World world, RunningTask proc, Call.Query call) {
         boolean looks = call.statement().sort() == ModelServer.Sort.LOOK && !call.waits();
@@ -151,7 +161,7 @@ final class Ports {
         return new Call.Write(write.path(), write.expected(), Etcd.json(journal), write.leased());
     }
 
-    /** How many different answers the store may give to a task that begins. */
+    /** Returns the number of different responses that etcd may give to a starting task. */
     static int variants(World world, Task.What task) {
         boolean lies = !world.cluster.setup.has(Fix.MAJORITY) && RECOVERY.contains(task);
         return lies ? 1 + weaker(world.etcd.topology().rule()).size() : 1;
@@ -225,8 +235,8 @@ final class Ports {
     }
 
     /**
-     * Rules that N - n + 1 revoked voters satisfy, however few that is: one for each such set of
-     * the voters.
+     * Returns one rule for each set of N - n + 1 voters, which is satisfied when that set is
+     * revoked, even if the set is not a majority.
      */
     static List<DurabilityRule> weaker(DurabilityRule rule) {
         List<String> voters = List.copyOf(rule.voters());

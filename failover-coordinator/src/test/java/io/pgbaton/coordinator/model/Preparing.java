@@ -7,15 +7,15 @@ import io.pgbaton.operations.rejoin.Preparation;
 import io.pgbaton.operations.rejoin.SitePreparation;
 
 /**
- * {@code pgbaton node prepare}, before a node starts: as the production code decides, by what the
- * decider has refused last, with a rebuild that always succeeds where its source serves, and that
- * never has to be asked for.
+ * Simulates {@code pgbaton node prepare}. The production code makes the decision, using the
+ * decider's latest refusal. A rebuild needs no operator's approval, and always succeeds if its
+ * source is a running primary.
  */
 final class Preparing {
 
     private Preparing() {}
 
-    /** Prepares and starts; false: it waits. */
+    /** Prepares and starts a node. Returns false if the node has to wait. */
     static boolean prepare(World world, int node) {
         world.turn(world.cluster.siteOf(node));
         if (!world.cluster.setup.has(Fix.PREPARE_HEEDS_PROMISE)) {
@@ -72,7 +72,10 @@ final class Preparing {
                 world.etcd.epochs());
     }
 
-    /** As the first version of the specification had it: what etcd says, whatever was promised. */
+    /**
+     * Prepares a node without the fix for V1: follows the topology in etcd, whatever the node has
+     * promised.
+     */
     private static boolean literally(World world, int node, int primary) {
         if (node == primary) {
             world.change(node).start();
@@ -111,8 +114,8 @@ final class Preparing {
     }
 
     /**
-     * Whether pg_rewind finds nothing to do. It compares timelines and LSNs only: of two lines that
-     * left a third one at the same place it takes one for the other (V11).
+     * Returns whether pg_rewind would find nothing to do. It compares only timelines and LSNs, so
+     * it confuses two WAL histories that branched off a third one at the same position (V11).
      */
     private static boolean unrewound(Wal own, Wal source) {
         return switch (source.toStandby(own)) {

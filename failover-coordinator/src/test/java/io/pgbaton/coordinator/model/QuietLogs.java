@@ -3,7 +3,7 @@ package io.pgbaton.coordinator.model;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** A recovery tells what it does; a million of them need not. */
+/** Suppresses pgbaton's log output below SEVERE, because the model runs millions of recoveries. */
 final class QuietLogs {
 
     private static final Logger LOG = Logger.getLogger("io.pgbaton");

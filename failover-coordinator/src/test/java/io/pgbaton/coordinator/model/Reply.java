@@ -9,35 +9,35 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a call of the production code is answered with. */
+/** The model's response to a call of the production code. */
 sealed interface Reply {
 
-    /** Column names by how they are written here. */
+    /** A cache of column lists, keyed by their comma-separated form. */
     Map<String, List<String>> COLUMNS = new ConcurrentHashMap<>();
 
-    /** The rows of a statement. */
+    /** The rows that a statement returns. */
     record Answer(Rows rows) implements Reply {}
 
-    /** A connect or a statement that failed. */
+    /** A failed connection attempt or statement. */
     record Failure(NodeException.Kind kind, @Nullable String sqlState) implements Reply {}
 
-    /** A connection that came about. */
+    /** A successful connection attempt. */
     record Connected() implements Reply {}
 
-    /** What the store has. */
+    /** The result of a read from etcd. */
     record Listed(Store.Snapshot snapshot) implements Reply {}
 
     /**
-     * A transaction.
+     * The result of an etcd transaction.
      *
-     * @param revision the new one; 0 when a guard did not hold
+     * @param revision the new revision, or 0 if a condition failed
      */
     record Committed(long revision) implements Reply {}
 
-    /** The lease is gone: the decider may do nothing more. */
+    /** The decider has lost its lease, and must stop. */
     record Deposed() implements Reply {}
 
-    /** Its hash, of which no two have the same. */
+    /** Returns a 64-bit hash that is assumed to be unique for each response. */
     default long hash() {
         return switch (this) {
             case Answer(Rows rows) -> {

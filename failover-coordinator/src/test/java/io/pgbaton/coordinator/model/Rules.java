@@ -10,15 +10,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Which rules a decider changes to: the production code's plan, of what it may see. */
+/**
+ * Determines the rule changes of the simulated decider, using the production code's {@link
+ * RulePlan}.
+ */
 final class Rules {
 
     private Rules() {}
 
     /**
-     * Those that may be planned while anything may happen: whoever does not stream may have been
-     * away for long enough or not; and the cluster file may ask for one acknowledgement more or
-     * less than now, or not want one of the voters any more, which counts as a change from outside.
+     * Returns the rules that may be planned while faults can occur. A voter that does not stream
+     * may or may not count as gone. The cluster file may also change, which counts as an external
+     * event: it may raise or lower n by one, or make one voter non-promotable.
      */
     static Set<DurabilityRule> possible(World world) {
         Topology topology = world.etcd.topology();
@@ -34,7 +37,7 @@ final class Rules {
         return rules;
     }
 
-    /** The one that is due where everybody had the time to come back. */
+    /** Returns the rule change that is due after all nodes have had time to come back. */
     static Optional<DurabilityRule> due(World world) {
         Topology topology = world.etcd.topology();
         boolean named = topology.rule().names().matches(world.nodes[world.primary()].names.text());
@@ -47,7 +50,10 @@ final class Rules {
         return RulePlan.next(file, world.etcd.topology(), streaming(world), gone, Set.of());
     }
 
-    /** As {@code RuleKeeping} counts: voters by any slot, others by this epoch's. */
+    /**
+     * Returns the streaming standbys as {@code RuleKeeping} counts them: voters through any slot,
+     * and other nodes only through this epoch's slot.
+     */
     private static Set<String> streaming(World world) {
         Set<String> voters = voters(world);
         Set<String> streaming = new TreeSet<>();

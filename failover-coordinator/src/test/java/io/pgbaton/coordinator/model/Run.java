@@ -29,18 +29,22 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of the production code, stopped at each call to a port until the model answers it.
+ * One run of the production code, which blocks at each call to a node or to etcd until the model
+ * responds.
  *
- * <p>It runs on virtual threads whose scheduler is a queue of our own: {@link #deliver} returns
- * once each of its threads waits for a port, or for another of its threads. So nothing ever happens
- * by itself, and the same answers always lead to the same calls. Threads that the production code
- * starts inherit the scheduler. Its pauses between two looks take no time.
+ * <p>The code runs on virtual threads whose scheduler is a queue in this class. {@link #deliver}
+ * returns once every thread is waiting, either for the model or for another thread of the run.
+ * Nothing happens in the background, so the same responses always lead to the same calls. Threads
+ * that the production code starts inherit the scheduler, and its sleeps between polls take no time.
  */
 final class Run {
 
     private static final Method NEW_THREAD = newThread();
 
-    /** What the scheduler is given is a lambda of the thread that is to go on: its only field. */
+    /**
+     * The field that holds the thread in the lambda that the JDK passes to the scheduler. It is the
+     * lambda's only field.
+     */
     private static final ClassValue<Field> THREAD =
             new ClassValue<>() {
                 @Override
@@ -51,10 +55,13 @@ final class Run {
                 }
             };
 
-    /** No library holds a lock for so many nanoseconds. */
+    /** A time in nanoseconds that is longer than any library holds a lock. */
     private static final long LONGEST_LOCK = 10_000_000_000L;
 
-    /** One for all: nobody looks at where it came from, which takes long to find out. */
+    /**
+     * A shared exception instance, because its stack trace is never used and is expensive to fill
+     * in.
+     */
     private static final StepGuard.LeadershipLost LEASE_LOST =
             new StepGuard.LeadershipLost("the lease is gone");
 
@@ -65,22 +72,22 @@ final class Run {
     private final SortedMap<String, Integer> numbers = new TreeMap<>();
     private final Thread main;
 
-    /** Those that stopped where the model has no say. */
+    /** The threads that are blocked on something other than the model. */
     private final Set<Thread> heldUp = new HashSet<>();
 
     private @Nullable String result;
     private Looks looks = NO_LOOK;
 
-    /** What is answered at once; null: its thread waits. */
+    /** Responds to a query immediately, or returns null to make its thread wait. */
     @FunctionalInterface
     interface Looks {
         @Nullable Reply at(Call.Query query);
     }
 
-    /** Every thread waits. */
+    /** Responds to no query immediately, so that every thread waits. */
     static final Looks NO_LOOK = query -> null;
 
-    /** A thread at a port. */
+    /** A thread that is waiting for the model's response. */
     private static final class Waiting {
         final Call call;
         final Thread thread = Thread.currentThread();
@@ -95,7 +102,7 @@ final class Run {
         this.main = virtual(ready::add, () -> result = task.run(this));
     }
 
-    /** Starts it, up to its first calls. */
+    /** Starts a task, and runs it up to its first calls. */
     static Run start(Task task) {
         Run run = new Run(task);
         run.main.start();
@@ -103,7 +110,7 @@ final class Run {
         return run;
     }
 
-    /** The calls that wait for an answer, by thread. */
+    /** Returns the calls that are waiting for a response, ordered by thread name. */
     List<Call> calls() {
         List<Call> calls = new ArrayList<>(waiting.size());
         for (Waiting at : waiting.values()) {
@@ -112,7 +119,7 @@ final class Run {
         return calls;
     }
 
-    /** The sessions that it has open. */
+    /** Returns the names of the open sessions. */
     List<String> sessions() {
         List<String> known = told;
         if (known == null) {
@@ -133,15 +140,18 @@ final class Run {
         }
     }
 
-    /** How it ended; null while its first thread goes on. Others may be left. */
+    /**
+     * Returns the task's result, or null while its main thread is running. Other threads may
+     * outlive the main thread.
+     */
     @Nullable String result() {
         return result;
     }
 
     /**
-     * Answers one thread's call, and lets all go on as far as they can.
+     * Responds to one thread's call, and runs all threads until they block again.
      *
-     * @param atOnce what is answered meanwhile
+     * @param atOnce responds immediately to queries in the meantime
      */
     void deliver(String thread, Reply reply, Looks atOnce) {
         looks = atOnce;
@@ -154,7 +164,7 @@ final class Run {
         drain();
     }
 
-    /** Ends it as the loss of the lease does. */
+    /** Ends the run as if its decider had lost the lease. */
     void dispose() {
         while (!waiting.isEmpty()) {
             deliver(waiting.firstKey(), new Reply.Deposed(), NO_LOOK);
@@ -203,8 +213,9 @@ final class Run {
     }
 
     /**
-     * Nothing else runs now: it waits for a lock of a library that the other core's run holds for a
-     * moment, or has just got it and is on its way back.
+     * Returns whether a thread is waiting for a library's lock that a run on another core briefly
+     * holds, or has just acquired that lock and is about to be rescheduled. No other thread of this
+     * run is running at this point.
      */
     private static boolean isHeldUp(Thread thread) {
         return switch (thread.getState()) {
@@ -218,12 +229,14 @@ final class Run {
         };
     }
 
-    /** Called by the production code, on its own threads. */
+    /**
+     * Passes a call to the model and returns its response. Runs on the production code's threads.
+     */
     private Reply call(Call call) throws NodeException {
         boolean open = call instanceof Call.Query query && sessions.contains(query.session());
         Reply seen = open ? looks.at((Call.Query) call) : null;
         Reply reply = seen == null ? awaited(call) : seen;
-        // The next pause returns at once.
+        // Makes the thread's next sleep return immediately.
         LockSupport.unpark(Thread.currentThread());
         switch (reply) {
             case Reply.Failure(NodeException.Kind kind, String sqlState) ->
@@ -254,7 +267,7 @@ final class Run {
         }
     }
 
-    /** The port to the nodes. */
+    /** Returns the dialer through which the production code reaches the simulated nodes. */
     NodeDialer dialer() {
         return new NodeDialer() {
             @Override
@@ -282,14 +295,17 @@ final class Run {
         return new PortSession(session, address.node());
     }
 
-    /** A survey's threads have no names: each looks at one node. */
+    /**
+     * Names an unnamed thread after its node. The adoption survey starts one unnamed thread for
+     * each node.
+     */
     private static void named(NodeAddress address) {
         if (thread().isEmpty()) {
             Thread.currentThread().setName("survey-" + address.node());
         }
     }
 
-    /** The port to the store. */
+    /** Returns the store through which the production code reaches the simulated etcd. */
     Store store() {
         return new PortStore(this::callStore);
     }
@@ -353,8 +369,8 @@ final class Run {
     }
 
     /**
-     * The JDK has the scheduler of virtual threads as a parameter, and does not offer it yet; the
-     * tests open java.lang for it.
+     * Returns the JDK's internal method that creates a virtual thread with a custom scheduler.
+     * There is no public API for this yet, so the tests open java.lang.
      */
     private static Method newThread() {
         try {

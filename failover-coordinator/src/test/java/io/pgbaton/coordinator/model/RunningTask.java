@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A decider's task in the middle of it. Immutable. */
+/** A decider's task that is in progress. Immutable. */
 final class RunningTask {
 
     private final int id;
@@ -16,12 +16,15 @@ final class RunningTask {
     private @Nullable List<Call> calls;
     private long hash;
 
-    /** What became of its decider. */
+    /** The state of the decider that started the task. */
     enum State {
         DECIDES,
-        /** Lost the lease and stopped; what it had sent is still under way. */
+        /**
+         * The decider has lost the lease and stopped. Statements that it had already sent can still
+         * arrive.
+         */
         STOPPED,
-        /** Lost the lease and does not know: it goes on. */
+        /** The decider has lost the lease without noticing, and continues. */
         GOES_ON
     }
 
@@ -55,42 +58,45 @@ final class RunningTask {
         return new RunningTask(id, execution, dead, next);
     }
 
-    /** Tells it from the others. */
+    /** Returns the number that distinguishes this task from the other running ones. */
     int id() {
         return id;
     }
 
-    /** How far it is. */
+    /** Returns the task's progress. */
     TaskExecution execution() {
         return execution;
     }
 
-    /** Whose decider began it. */
+    /** Returns the site whose decider started the task. */
     Cluster site() {
         return execution.task().cluster();
     }
 
-    /** Whether its decider still decides. */
+    /** Returns the state of the decider that started the task. */
     State state() {
         return state;
     }
 
-    /** Whether a session is open, and did not end without its knowing. */
+    /** Returns whether a session is open, and has not been ended on the server's side. */
     boolean has(String session) {
         return execution.sessions.contains(session) && !dead.contains(session);
     }
 
-    /** Whether a session ended without its knowing. */
+    /** Returns whether a session has been ended on the server's side without the task noticing. */
     boolean lost(String session) {
         return dead.contains(session);
     }
 
-    /** Whether the decider is busy with it: its first thread goes on. */
+    /** Returns whether the task occupies the current decider's main thread. */
     boolean busy() {
         return state == State.DECIDES && execution.task().what().main() && execution.result == null;
     }
 
-    /** Calls that still wait; those of a stopped decider only where they were sent. */
+    /**
+     * Returns the calls that are waiting for a response. For a stopped decider, these are only the
+     * changes that it had already sent.
+     */
     List<Call> calls() {
         if (state != State.STOPPED) {
             return execution.calls;
@@ -113,7 +119,7 @@ final class RunningTask {
         return sent;
     }
 
-    /** Of all but its id. */
+    /** Returns a hash of the task's state, without its ID. */
     long hash() {
         if (hash == 0) {
             hash =

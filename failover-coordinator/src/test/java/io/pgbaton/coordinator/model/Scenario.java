@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A history that somebody tells: all goes on as it would, but for what is held back. Moves are
- * named by how they read in a trace.
+ * A scripted history of the model. Everything proceeds without faults, except for the events that
+ * the script injects and the moves that it blocks. Moves are selected by their text in a trace.
  */
 final class Scenario {
 
@@ -27,32 +27,35 @@ final class Scenario {
         this.world = world;
     }
 
-    /** A cluster in epoch 1, p its primary, and all that may happen to it. */
+    /**
+     * Returns a scenario with a cluster in epoch 1, p as its primary, and a generous budget of
+     * faults.
+     */
     static Scenario in(WorldSetup setup) {
         return new Scenario(World.of(new Cluster(setup, TaskExecution.Book.remembering()), PLENTY));
     }
 
-    /** Goes on from where another history has ended. */
+    /** Returns a scenario that continues from the final state of another history. */
     static Scenario from(World end) {
         World world = end.copy();
         world.budget = PLENTY;
         return new Scenario(world);
     }
 
-    /** From now on these do not happen: moves whose text contains all of the words. */
+    /** Blocks, from now on, every move whose text contains all of these words. */
     Scenario hold(String... words) {
         List<String> all = List.of(words);
         held.add(text -> all.stream().allMatch(text::contains));
         return this;
     }
 
-    /** Nothing is held back any more. */
+    /** Unblocks all moves. */
     Scenario release() {
         held.clear();
         return this;
     }
 
-    /** A standby follows nobody, from the beginning. */
+    /** Removes a standby's upstream server, as if it had never had one. */
     Scenario detached(String node) {
         Node standby = world.change(index(node));
         standby.disconnect();
@@ -62,36 +65,39 @@ final class Scenario {
         return this;
     }
 
-    /** Something happens to a node; nothing where it cannot. */
+    /** Applies an event to a node, if that is possible. */
     Scenario event(Move.Event event, String node) {
         happen(new Move.OfNode(event, index(node)));
         return this;
     }
 
-    /** What is told next is of this site's decider. */
+    /** Selects the site whose decider the following steps refer to. */
     Scenario at(String site) {
         world = world.at(world.cluster.site.equals(site) ? world.cluster : world.cluster.far);
         return this;
     }
 
-    /** A node's address begins to lead to an old copy of it, or leads back to the node. */
+    /** Makes a node's address point to an old copy of the node, or to the node again. */
     Scenario redirect(String node) {
         happen(new Move.Redirect(index(node)));
         return this;
     }
 
-    /** The link between the sites is cut, or heals. */
+    /** Cuts or restores the link between the sites. */
     Scenario cut(boolean cut) {
         happen(new Move.Link(cut));
         return this;
     }
 
-    /** The decider begins the last such thing that it may; nothing where it may not. */
+    /** Starts the last task of this kind that the decider may start, if there is one. */
     Scenario tries(Task.What what) {
         return tries(what, "");
     }
 
-    /** The same, of what is about this node; empty: about any. */
+    /**
+     * Starts the last task of this kind for this node that the decider may start, if there is one.
+     * An empty name matches any node.
+     */
     Scenario tries(Task.What what, String node) {
         SiteDecider.mayBegin(world).stream()
                 .filter(task -> task.cluster() == world.cluster && task.what() == what)
@@ -101,28 +107,28 @@ final class Scenario {
         return this;
     }
 
-    /** The lease is lost. */
+    /** Makes the decider lose its lease. */
     Scenario deposed(RunningTask.State fate) {
         happen(new Move.LeaseLost(fate));
         return this;
     }
 
-    /** The decider begins something. */
+    /** Makes the decider start a task. */
     Scenario begin(Task.What what, String node) {
         return begin(what, node, 0);
     }
 
     /**
-     * The decider begins something, where the store may answer differently.
+     * Makes the decider start a task for which etcd has several possible responses.
      *
-     * @param variant which answer
+     * @param variant selects the response
      */
     Scenario begin(Task.What what, String node, int variant) {
         return begin(
                 new Task(world.cluster, world.etcd.token(), what, node, List.of(), false), variant);
     }
 
-    /** The decider begins to change the rule. */
+    /** Makes the decider start a rule change. */
     Scenario changeRule(String n, String... voters) {
         List<String> rule = new ArrayList<>(List.of(n));
         rule.addAll(List.of(voters));
@@ -131,7 +137,9 @@ final class Scenario {
         return begin(task, 0);
     }
 
-    /** Giving a candidate up is begun only where the dry check allows it. */
+    /**
+     * Starts a task. A task that abandons a candidate is started only if the dry check allows it.
+     */
     private Scenario begin(Task task, int variant) {
         if (task.what() == Task.What.ABANDON && !ModelDecider.mayBegin(world).contains(task)) {
             return this;
@@ -140,12 +148,12 @@ final class Scenario {
         return this;
     }
 
-    /** All goes on until nothing is left but what is held. */
+    /** Runs until only blocked moves are left. */
     Scenario run() {
         return until(w -> false);
     }
 
-    /** All goes on until this is so, or nothing is left. */
+    /** Runs until the condition is true, or only blocked moves are left. */
     Scenario until(Predicate<World> so) {
         for (int i = 0; i < LONGEST && world.violation == null; i++) {
             if (so.test(world) || !goesOn()) {
@@ -156,7 +164,7 @@ final class Scenario {
         return this;
     }
 
-    /** The journal is in this phase. */
+    /** Runs until the journal is in this phase. */
     Scenario until(RecoveryPhase phase) {
         return until(w -> w.etcd.open().map(Journal::phase).filter(phase::equals).isPresent());
     }
@@ -192,12 +200,12 @@ final class Scenario {
         return world;
     }
 
-    /** What went wrong so far; empty: nothing. */
+    /** Returns the violation that has occurred, or an empty string. */
     String violation() {
         return world.violation == null ? "" : world.violation;
     }
 
-    /** The faults stop here; these nodes never come back. */
+    /** Stops the faults and lets the cluster recover. The given nodes never come back. */
     Healing.End healed(String... lost) {
         return Healing.of(world, Set.copyOf(List.of(lost).stream().map(this::index).toList()));
     }

@@ -1,6 +1,9 @@
 package io.pgbaton.coordinator.model;
 
-/** A session's name tells where it leads and what it is for. */
+/**
+ * Builds and parses session names, which encode a session's node and whether it is a control
+ * session.
+ */
 final class Sessions {
 
     private Sessions() {}

@@ -7,8 +7,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * The ways in which both sites would acknowledge (docs/failover.md, I15). Each history is played
- * twice: without its fix the error comes back, and with it one site serves.
+ * Tests the ways in which both sites could acknowledge commits (docs/failover.md, I15). Each
+ * history is played twice: the violation occurs without its fix, and with the fix exactly one site
+ * is active.
  */
 class SiteCounterexamplesTest {
     private static final String LOST = "acknowledged commit";
@@ -18,7 +19,10 @@ class SiteCounterexamplesTest {
         QuietLogs.now();
     }
 
-    /** P dies just after the row has reached X. A asks only Y, and promotes V. B promotes X. */
+    /**
+     * P dies just after the baton's row has reached X. A raises only Y's promise, and promotes V. B
+     * promotes X.
+     */
     @Test
     void I15_shouldAskEveryFarNode() {
         // Given
@@ -35,7 +39,10 @@ class SiteCounterexamplesTest {
         comesBack(Fix.EVERY_FAR_NODE, history, "a");
     }
 
-    /** A keeps the writes, and re-adopts P. The row reaches X later, and B takes it. */
+    /**
+     * A keeps the primary role, and re-adopts P. The baton's row reaches X later, and B takes the
+     * baton.
+     */
     @Test
     void I15_shouldKeepTheWritesByPromises() {
         // Given
@@ -53,7 +60,10 @@ class SiteCounterexamplesTest {
         comesBack(Fix.KEPT_BY_PROMISE, history, "a");
     }
 
-    /** A's decider dies after the row. Its successor finds a switchover, and re-adopts P. */
+    /**
+     * A's decider dies after writing the baton's row. Its successor finds an ordinary switchover
+     * journal, and re-adopts P.
+     */
     @Test
     void I15_shouldSayGivingBeforeTheBaton() {
         // Given
@@ -85,7 +95,7 @@ class SiteCounterexamplesTest {
         assertThat(second.world().etcd.topology().epoch().number()).isEqualTo(2000);
     }
 
-    /** Nobody can revoke it any more, and there is no old primary to give the role back to. */
+    /** The node can no longer be revoked, and its site has no old primary to re-adopt. */
     @Test
     void shouldNeedAPersonWhereAHalfPromotedNodeStartsUnprepared() {
         // Given

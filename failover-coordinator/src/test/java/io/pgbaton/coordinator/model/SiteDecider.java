@@ -20,17 +20,18 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What the deciders of two sites begin, by the production code's {@link SiteRole} and {@link
- * Baton}; it stands in for {@code SiteEngine}. A site that serves, and one that has no other, go by
- * {@link ModelDecider}.
+ * Determines the tasks that the deciders of two sites start, using the production code's {@link
+ * SiteRole} and {@link Baton}. Replaces {@code SiteEngine} in the model. An active site, and a
+ * cluster with only one site, use {@link ModelDecider}.
  */
 final class SiteDecider {
     private SiteDecider() {}
 
     /**
-     * All that any decider may begin now, by fresh looks or by stale ones. Each time-out may have
-     * run out, and a site gives whether it was asked or not: no safety rests on either. One that
-     * would wait for a far node goes on as if it had had its answer.
+     * Returns all tasks that either decider may start now, based on fresh or on stale observations.
+     * Any timeout may have expired, and a site may hand over the baton without a request, because
+     * safety depends on neither. A site that would wait for a remote node continues as if that node
+     * had responded.
      */
     static List<Task> mayBegin(World world) {
         if (world.farEtcd == null) {
@@ -77,7 +78,10 @@ final class SiteDecider {
         }
     }
 
-    /** The other site has followed at some time, or it could not have asked. */
+    /**
+     * Returns whether the active site may hand over the baton. The other site must have been the
+     * standby site at some time, or it could not have requested it.
+     */
     private static boolean mayGive(World world) {
         World far = world.at(world.cluster.far);
         return !world.busy()
@@ -106,7 +110,7 @@ final class SiteDecider {
                         .filter(node -> world.nodes[world.cluster.index(node)].standby)
                         .toList();
         for (String node : all) {
-            // The promise that was seen may be an old one, and the others may answer or not.
+            // The observed promise may be stale, and the other standbys may or may not respond.
             List<Baton> batons =
                     SiteLooks.batons(world.cluster, world.nodes[world.cluster.index(node)].log);
             for (Baton baton : batons) {
@@ -125,7 +129,10 @@ final class SiteDecider {
         return ModelDecider.task(world, Task.What.TAKE, node, seen, false);
     }
 
-    /** It writes that down first. */
+    /**
+     * Returns the next task of a replaced site, which first records that it was replaced, and then
+     * becomes the standby site.
+     */
     private static Optional<Task> replaced(World world, SiteRole standing) {
         return world.etcd.site().replacedIn().compareTo(standing.ours()) > 0
                 ? follow(world, standing.ours())
@@ -163,9 +170,9 @@ final class SiteDecider {
     }
 
     /**
-     * What the decider of the site in view does begin, where all can be seen.
+     * Returns the task that the selected site's decider starts if it can observe every node.
      *
-     * @param stuck whether it has gone on with the open journal in vain
+     * @param stuck whether it has already tried to continue the open journal, without success
      */
     static Optional<Task> next(World world, boolean stuck) {
         if (world.farEtcd == null) {
@@ -208,7 +215,7 @@ final class SiteDecider {
         return Optional.empty();
     }
 
-    /** What it keeps in order meanwhile. */
+    /** Returns the maintenance tasks that are due at the selected site. */
     static List<Task> keeping(World world) {
         return world.farEtcd == null || SiteLooks.fresh(world).role() == SiteReport.Role.SERVES
                 ? ModelDecider.keeping(world)

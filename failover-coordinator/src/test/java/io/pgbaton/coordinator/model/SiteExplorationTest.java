@@ -10,8 +10,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every order of events in a planned move from p and v to x and y, with the options of {@link
- * ExplorationTest}; it explores on one thread, for half of the time, one size after the other.
+ * Searches every order of events in a planned site switchover from p and v to x and y. Takes the
+ * same options as {@link ExplorationTest}, but uses one thread and half of the time, and explores
+ * one size after the other.
  */
 class SiteExplorationTest {
     private static final int SECONDS = Integer.getInteger("model.explore", 20);
@@ -22,17 +23,17 @@ class SiteExplorationTest {
     private static final int Y = 4;
     private static final Budget MOVE = Budget.epochs(2).beside(1).switchovers(1);
 
-    /** What has nothing to do with a move. */
+    /** The tasks that are unrelated to a site switchover. */
     private static final Set<Task.What> ONE_SITE =
             Set.of(Task.What.RECOVER, Task.What.SWITCH_OVER, Task.What.SUSPECT);
 
-    /** What brings the other site's nodes to the new primary. */
+    /** The tasks that make the old site's nodes follow the new primary. */
     private static final Set<Task.What> AFTERWARDS =
             Set.of(Task.What.REPAIR, Task.What.REPLACED, Task.What.FOLLOW);
 
     private static final Set<Task.What> ONWARDS = Set.of(Task.What.RESUME, Task.What.REPAIR);
 
-    /** How far v is has no say in who gets the baton. */
+    /** Excludes replication to v, whose position does not affect which site gets the baton. */
     private static final Predicate<Move> V_LAGS =
             move -> !move.equals(Move.OfNode.of(Move.Event.FLUSHES, V));
 
@@ -76,7 +77,10 @@ class SiteExplorationTest {
                         staysDown.and(move -> !is(move, Move.Event.LOSES_STREAM))));
     }
 
-    /** Until a site goes on with a recovery; the rest is played where a world has to heal. */
+    /**
+     * Returns a size that is explored until a site continues with a recovery. The rest is covered
+     * by the checks that the cluster recovers.
+     */
     private static Size race(String name, Budget budget, Predicate<Move> considered) {
         return size(name, budget, considered.and(V_LAGS).and(move -> !begins(move, ONWARDS)));
     }

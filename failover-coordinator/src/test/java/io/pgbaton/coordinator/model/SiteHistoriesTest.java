@@ -10,8 +10,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Long random histories of two sites, with the options of {@link HistoriesTest}; it plays on one
- * thread, for 60 % of the time.
+ * Plays long random histories with two sites. Takes the same options as {@link HistoriesTest}, but
+ * uses one thread and 60% of the time.
  */
 class SiteHistoriesTest {
     private static final long SEED = Long.getLong("model.seed", 20261225L);
@@ -58,7 +58,10 @@ class SiteHistoriesTest {
         System.out.println("histories of two sites: " + ends);
     }
 
-    /** With few faults a move gets far, and with many they meet. */
+    /**
+     * Returns a budget that varies with the seed. With few faults a site switchover gets far, and
+     * with many the faults interact.
+     */
     private static Budget budget(long seed) {
         int faults = 1 + Math.floorMod(seed / 3, 4);
         return Budget.epochs(7)

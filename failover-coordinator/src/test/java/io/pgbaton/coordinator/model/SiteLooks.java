@@ -23,15 +23,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the site in view learns of both. Notes are no rows here: what they would tell is read from
- * the world. No site is ever down as a whole.
+ * Builds the selected site's observations of both sites. The notes that sites exchange are not
+ * modeled as rows: their contents are read directly from the {@link World}. Complete outages of a
+ * site are not modeled.
  */
 final class SiteLooks {
     private static final String STARTED = "0";
 
     private SiteLooks() {}
 
-    /** Its standing by a look at each node that it can reach now. */
+    /** Returns the site's role according to a fresh observation of each node that it can reach. */
     static SiteRole fresh(World world) {
         Map<String, NodeLook> looks = new HashMap<>();
         Map<String, Promise> promised = new HashMap<>();
@@ -45,7 +46,7 @@ final class SiteLooks {
         return standing(world, looks, promised);
     }
 
-    /** Its standing by looks from before anybody promised anything. */
+    /** Returns the site's role according to stale observations that show no promises. */
     static SiteRole stale(World world) {
         return standing(world, Map.of(), Map.of());
     }
@@ -85,7 +86,7 @@ final class SiteLooks {
                 List.of());
     }
 
-    /** The rows of pgbaton.site, the newest first. */
+    /** Returns the rows of pgbaton.site, newest first. */
     static List<Baton> batons(Cluster cluster, Wal log) {
         List<Baton> batons = new ArrayList<>();
         for (Wal w = log; w != null; w = w.before) {
@@ -97,7 +98,7 @@ final class SiteLooks {
         return batons;
     }
 
-    /** What the other site has sealed, while its primary can be asked. */
+    /** Returns the other site's sealed topology, if its primary is reachable. */
     static Optional<Topology> theirs(World world) {
         return Optional.ofNullable(world.farEtcd)
                 .map(Etcd::topology)
@@ -105,7 +106,10 @@ final class SiteLooks {
                 .filter(theirs -> answers(world, world.cluster.index(theirs.primary())));
     }
 
-    /** Whether a standby here has left the line of the far primary that its site follows. */
+    /**
+     * Returns whether a standby of this site has diverged from the remote primary that the site
+     * follows.
+     */
     static boolean astray(World world, int node) {
         return theirs(world)
                         .filter(theirs -> theirs.epoch().equals(world.etcd.topology().epoch()))
@@ -116,7 +120,7 @@ final class SiteLooks {
                         || unmarked(world.nodes[node].log));
     }
 
-    /** Whether a log ends between a timeline switch and its marker. */
+    /** Returns whether the WAL ends between a timeline switch and the corresponding marker. */
     private static boolean unmarked(Wal log) {
         Wal w = log;
         while (w.kind != Wal.Kind.MARKER && w.kind != Wal.Kind.PROMOTION && w.before != null) {
@@ -125,7 +129,7 @@ final class SiteLooks {
         return w.kind == Wal.Kind.PROMOTION;
     }
 
-    /** What {@code node prepare} finds on record. */
+    /** Returns the site record that {@code node prepare} reads from etcd. */
     static SiteRecord record(World world) {
         Map<String, String> witnesses = new HashMap<>();
         Map<String, Rejoin.How> astray = new HashMap<>();
@@ -145,7 +149,7 @@ final class SiteLooks {
                 .orElse(record);
     }
 
-    /** The far primary's first switch of timeline after this site's newest marker. */
+    /** Returns the remote primary's first timeline switch after this site's newest marker. */
     private static Optional<Fork> left(World world) {
         if (world.cluster.has(world.primary())) {
             return Optional.empty();
@@ -162,7 +166,7 @@ final class SiteLooks {
         return Optional.empty();
     }
 
-    /** What these nodes tell {@code node prepare}. */
+    /** Returns the responses of these nodes to {@code node prepare}. */
     static Map<String, SitePreparation.Word> words(World world, List<ClusterSpec.Node> asked) {
         Map<String, SitePreparation.Word> words = new HashMap<>();
         for (ClusterSpec.Node node : asked) {

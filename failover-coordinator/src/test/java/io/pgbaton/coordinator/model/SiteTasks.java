@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a decider does because there are two sites, by the production code. What it has seen before
- * stands in {@link Task#rule}: an epoch or a promise, and after a baton's epoch the standbys that
- * answer.
+ * Runs the production code of the tasks that exist only with two sites. {@link Task#rule} holds the
+ * decider's earlier observations: an epoch, a promise, or a baton's epoch followed by the standbys
+ * that respond.
  */
 final class SiteTasks {
     private SiteTasks() {}
 
-    /** Runs it to its end; how it ended. */
+    /** Runs a task to completion, and returns its result. */
     static Object run(Task task, RecoveryContext context, JournalBook book, PoolPauses pauses)
             throws NodeException, GivenUp {
         Sites sites = Objects.requireNonNull(context.spec().sites());

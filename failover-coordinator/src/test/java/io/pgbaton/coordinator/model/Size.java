@@ -6,10 +6,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A world that is explored: what it is made of, and what may happen in it.
+ * A configuration for the exhaustive search: the cluster's setup, and the events that may happen in
+ * it.
  *
- * @param healEach each so many-th world has to heal as well; 0: none
- * @param considered which moves are of interest
+ * @param healEach the interval, in states, at which to check that the cluster recovers; 0 for never
+ * @param considered selects the moves to explore
  */
 record Size(String name, WorldSetup setup, Budget budget, int healEach, Predicate<Move> considered)
         implements Comparable<Size> {
@@ -24,7 +25,7 @@ record Size(String name, WorldSetup setup, Budget budget, int healEach, Predicat
     private static final Budget RULE = ONE.rules(1);
     private static final Budget SWITCHOVER = ONE.switchovers(1);
 
-    /** Those that are explored in CI, the small ones first. */
+    /** The sizes that are explored in CI, smallest first. */
     static final List<Size> ALL =
             Stream.of(
                             Stream.of(
@@ -39,7 +40,8 @@ record Size(String name, WorldSetup setup, Budget budget, int healEach, Predicat
                                             "three nodes, a switchover to one that is shut",
                                             THREE.shut("v"),
                                             Budget.epochs(3).commits(1).beside(1).switchovers(1),
-                                            // A rule that cannot do without it waits for a person.
+                                            // Recovery is not checked, because a rule that needs v
+                                            // has to wait for an operator.
                                             0),
                                     new Size("three nodes, a rule", THREE, RULE, 50),
                                     new Size("three nodes, a lease", THREE, LEASE, 500),
@@ -96,7 +98,10 @@ record Size(String name, WorldSetup setup, Budget budget, int healEach, Predicat
         this(name, setup, budget, healEach, move -> true);
     }
 
-    /** One for each node that is killed, at any moment: together they are the whole. */
+    /**
+     * Splits this size into one for each node that can be killed. Together they cover the same
+     * states.
+     */
     private Stream<Size> byKilled() {
         return setup.nodes().reversed().stream()
                 .map(
@@ -106,14 +111,16 @@ record Size(String name, WorldSetup setup, Budget budget, int healEach, Predicat
                                         move -> spares(move, setup.nodes().indexOf(node))));
     }
 
-    /** Whether a move kills nobody but this node. */
+    /** Returns whether a move kills no node other than this one. */
     static boolean spares(Move move, int killed) {
         return !(move instanceof Move.OfNode(Move.Event event, int at))
                 || at == killed
                 || (event != Move.Event.KILLED && event != Move.Event.DIES_PROMOTING);
     }
 
-    /** One for each kind of rule that is changed to: together they are the whole. */
+    /**
+     * Splits this size into one for each kind of target rule. Together they cover the same states.
+     */
     private Stream<Size> byRule() {
         return Stream.of(
                 changing(" to ANY 2", rule -> !rule.getFirst().equals("1")),
@@ -138,7 +145,7 @@ record Size(String name, WorldSetup setup, Budget budget, int healEach, Predicat
         return new Size(name + what, setup, budget, healEach, moves);
     }
 
-    /** Explores it until then, by {@link System#nanoTime}. */
+    /** Explores this size until the deadline, which is a value of {@link System#nanoTime}. */
     Explorer.Found explored(long deadline) {
         World world = World.of(new Cluster(setup, TaskExecution.Book.remembering()), budget);
         return new Explorer(BOUND, false, Set.of(), healEach, considered)

@@ -1,6 +1,9 @@
 package io.pgbaton.coordinator.model;
 
-/** 64-bit hashing of states; two states of 10^7 collide with a chance below 10^-5. */
+/**
+ * Computes 64-bit hashes of states. Among 10^7 states, the probability of any collision is below
+ * 10^-5.
+ */
 final class StateHash {
 
     static final long SEED = 0x9E3779B97F4A7C15L;

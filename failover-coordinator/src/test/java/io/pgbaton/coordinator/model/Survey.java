@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a server tells somebody who is about to adopt it: all grants are in place. */
+/**
+ * Builds a simulated server's response to the adoption survey. All grants are reported as present.
+ */
 final class Survey {
 
     private static final List<String> COLUMNS =

@@ -41,16 +41,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that a decider does, by the production code.
+ * One operation of a decider, which runs the production code.
  *
- * @param cluster whose
- * @param token of the decider
- * @param what which
- * @param node which node it is about; empty where that does not matter
- * @param rule the rule to change to, as its names, or what {@link SiteTasks} needs; empty where
- *     that does not matter
- * @param patient whether stragglers are waited for
- * @param theirs the other site's topology, which is to be followed; null where that does not matter
+ * @param cluster the cluster or site
+ * @param token the decider's token
+ * @param what the kind of operation
+ * @param node the node that it applies to, or empty if irrelevant
+ * @param rule the target rule as n followed by the voters, or the arguments for {@link SiteTasks};
+ *     empty if irrelevant
+ * @param patient whether a revocation waits for slower standbys
+ * @param theirs the other site's topology to follow, or null if irrelevant
  */
 record Task(
         Cluster cluster,
@@ -68,7 +68,10 @@ record Task(
         this(cluster, token, what, node, rule, patient, null);
     }
 
-    /** What a decider does, as {@code StreamingEngine} and {@code StreamingMaintenance} do it. */
+    /**
+     * The operations of a decider, as {@code StreamingEngine} and {@code StreamingMaintenance}
+     * perform them.
+     */
     enum What {
         ADOPT,
         RECOVER,
@@ -78,11 +81,11 @@ record Task(
         REPAIR,
         CHANGE_RULE,
         FENCE_STRAY,
-        /** A node is on the line again: it need not be recloned any more. */
+        /** Removes a node from the reclone list, because it follows the primary again. */
         ARRIVED,
-        /** The suspicion, bound to the decider's lease. */
+        /** Writes a suspicion, attached to the decider's lease. */
         SUSPECT,
-        /** This and the rest: as {@code SiteEngine} does it. */
+        /** This operation and the following ones are those of {@code SiteEngine}. */
         GIVE,
         KEEP,
         AWAIT,
@@ -90,23 +93,26 @@ record Task(
         TAKE,
         REPLACED,
         FOLLOW,
-        /** Of a site that does not serve, in the name of the node's own promise. */
+        /** Fences a node of a site that is not active, using the node's own promise. */
         FENCE_OWN;
 
         private static final Set<What> BESIDE = EnumSet.of(REPAIR, FENCE_STRAY, SUSPECT, FENCE_OWN);
 
-        /** Whether it is done on the decider's own thread, one at a time. */
+        /**
+         * Returns whether the operation runs on the decider's main thread, which runs one at a
+         * time.
+         */
         boolean main() {
             return !BESIDE.contains(this);
         }
 
-        /** Whether it writes to the store, by what it read there. */
+        /** Returns whether the operation writes to etcd, based on what it has read there. */
         boolean writes() {
             return main() || this == SUSPECT;
         }
     }
 
-    /** Runs it to its end; how it ended. */
+    /** Runs the task to completion, and returns its result. */
     String run(Run run) {
         try {
             JournalBook book =
@@ -161,7 +167,9 @@ record Task(
         };
     }
 
-    /** What it refuses, as {@code Refusals} has it; {@code node prepare} goes by it. */
+    /**
+     * Stores or clears the refusal as {@code Refusals} does, because {@code node prepare} reads it.
+     */
     private static void tell(JournalBook book, Outcome outcome) {
         switch (outcome) {
             case Outcome.Sealed sealed -> {
@@ -177,7 +185,10 @@ record Task(
         }
     }
 
-    /** Once, and without its words: nobody decides by them. */
+    /**
+     * Stores a refusal if it has changed. The texts are omitted, because no decision depends on
+     * them.
+     */
     private static void refuse(
             JournalBook book, Epoch epoch, Veto veto, Map<String, String> against) {
         Map<String, String> nodes = new TreeMap<>();
@@ -188,7 +199,10 @@ record Task(
         }
     }
 
-    /** What has left the line is put on record by the decider's own thread. */
+    /**
+     * Repairs a standby, and puts it on the reclone list if it has diverged. The real decider does
+     * the latter on its main thread.
+     */
     private String repair(NodeAccess access, Topology topology, JournalBook book) {
         NotRepointed objection = new FollowerRepair(access, topology).repair(node);
         if (objection != null && objection.offLine() && !cluster.spec.isFar(node)) {
@@ -225,8 +239,9 @@ record Task(
     }
 
     /**
-     * Time stands still in it. What is waited for without end the model answers when it is so;
-     * bounds that a step survives are one look long, and the model decides when that is.
+     * Returns a context in which time stands still. A wait whose timeout would fail the step is
+     * unlimited, and the model responds when its condition is true. A wait whose timeout the step
+     * survives lasts for one poll, and the model decides when that poll returns.
      */
     private RecoveryContext context(Run run) {
         Timing timing =

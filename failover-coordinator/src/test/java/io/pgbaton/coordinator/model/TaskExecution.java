@@ -12,17 +12,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the production code has come with a task: what each of its threads was answered so far,
- * and what each asks for now.
+ * The progress of the production code in a task: the responses that each of its threads has
+ * received, and the call that each is now making.
  *
- * <p>The production code is deterministic: the same answers lead to the same calls. So each
- * execution is run once, and remembered with where each further answer leads; a world is copied and
- * compared without running anything. Answers to different threads in another order lead to the same
- * execution.
+ * <p>The production code is deterministic, so the same responses lead to the same calls. Each
+ * execution is therefore run once, and is cached together with the execution that each further
+ * response leads to. A state can then be copied and compared without running any code. Responses to
+ * different threads lead to the same execution in any order.
  */
 final class TaskExecution {
 
-    /** The threads of the early fence, step 2: no other step hears from them. */
+    /**
+     * The name prefix of the threads of the early fence (step 2), whose results no other step uses.
+     */
     static final String EARLY_FENCE = "fence-";
 
     private final @Nullable TaskExecution before;
@@ -32,13 +34,13 @@ final class TaskExecution {
     private @Nullable SortedMap<String, Long> heard;
     private long hash;
 
-    /** The calls that wait for an answer, by thread. */
+    /** The calls that are waiting for a response, ordered by thread name. */
     final List<Call> calls;
 
-    /** The sessions that it has open. */
+    /** The names of the open sessions. */
     final Collection<String> sessions;
 
-    /** How its first thread ended; null before. */
+    /** The result of the main thread, or null while it is running. */
     final @Nullable String result;
 
     private @Nullable Map<Step, TaskExecution> next;
@@ -46,14 +48,17 @@ final class TaskExecution {
 
     private record Step(String thread, Reply reply) {}
 
-    /** What tells one execution of a task from another. */
+    /** The values that distinguish one execution of a task from another. */
     private record Identity(
             Task task, SortedMap<String, Long> heard, List<Call> calls, @Nullable String result) {}
 
-    /** The executions of a cluster, and their runs. Used by one thread. */
+    /** The cache of a cluster's executions and their live runs. Not thread-safe. */
     static final class Book {
 
-        /** More runs than that are not kept at hand; they are begun anew when they are needed. */
+        /**
+         * The maximum number of live runs to keep. A discarded run is replayed when it is needed
+         * again.
+         */
         private static final int AT_HAND = 20_000;
 
         private final boolean remembers;
@@ -67,17 +72,22 @@ final class TaskExecution {
             this.remembers = remembers;
         }
 
-        /** Of many worlds that have courses in common: none is run twice. */
+        /**
+         * Returns a cache for a search of many states that share executions, so that none is run
+         * twice.
+         */
         static Book remembering() {
             return new Book(true);
         }
 
-        /** Of one world that only ever goes on: nothing is looked up. */
+        /**
+         * Returns a cache that stores no executions, for a single history that only moves forward.
+         */
         static Book forgetful() {
             return new Book(false);
         }
 
-        /** A task's beginning. */
+        /** Returns the initial execution of a task. */
         TaskExecution begin(Task task) {
             TaskExecution root = roots.get(task);
             if (root == null) {
@@ -89,23 +99,26 @@ final class TaskExecution {
             return root;
         }
 
-        /** How many courses there are. */
+        /** Returns the number of executions that were created. */
         int size() {
             return size;
         }
 
-        /** How many times a run was begun anew. */
+        /** Returns the number of times that a run was replayed from the start. */
         long runs() {
             return runs;
         }
 
-        /** Ends every run; a world that still has one would begin it anew. */
+        /** Ends every live run. A state that still needs one would replay it. */
         void end() {
             atHand.forEach(TaskExecution::drop);
             atHand.clear();
         }
 
-        /** The newest execution of a run has it, and the one before no more. */
+        /**
+         * Registers the execution that now owns a live run, which passes from each execution to the
+         * next. Discards the oldest run if there are too many.
+         */
         private void keep(TaskExecution execution) {
             atHand.add(execution);
             if (atHand.size() > AT_HAND) {
@@ -137,7 +150,7 @@ final class TaskExecution {
         book.size++;
     }
 
-    /** What its threads heard, as a hash for each. */
+    /** Returns a hash of the responses that each thread has received. */
     private SortedMap<String, Long> heard() {
         SortedMap<String, Long> all = heard;
         if (all == null) {
@@ -148,7 +161,7 @@ final class TaskExecution {
                         StateHash.of(all.getOrDefault(answered, StateHash.SEED), reply.hash()));
             }
             if (answered.startsWith(EARLY_FENCE) && !waits(answered)) {
-                // It has ended, and nobody asks what came of it.
+                // The early fence has ended, and its result is never used.
                 all.remove(answered);
             }
             heard = all;
@@ -165,7 +178,7 @@ final class TaskExecution {
         return false;
     }
 
-    /** Of what makes it this execution. */
+    /** Returns a hash of the values that identify this execution. */
     long hash() {
         if (hash == 0) {
             long h =
@@ -187,10 +200,11 @@ final class TaskExecution {
     }
 
     /**
-     * Where an answer leads. Where courses are not remembered, what only looks after that is
-     * answered on its own thread: most calls do, and to stop and go on is what takes the time.
+     * Returns the execution that results from a response. If executions are not cached, later calls
+     * that only read are answered directly on their own thread, because most calls only read, and
+     * suspending and resuming a thread is the main cost.
      *
-     * @param proc whose execution it is
+     * @param proc the task that owns this execution
      */
     TaskExecution after(World world, RunningTask proc, String thread, Reply answer) {
         Book book = world.cluster.book;
@@ -211,7 +225,10 @@ final class TaskExecution {
         return known;
     }
 
-    /** The execution that came about before, where its answers came in another order. */
+    /**
+     * Returns an equal execution that was reached earlier through another order of responses, or
+     * else the given one.
+     */
     private static TaskExecution same(Book book, TaskExecution made) {
         Identity identity = new Identity(made.task, made.heard(), made.calls, made.result);
         TaskExecution same = book.known.putIfAbsent(identity, made);

@@ -6,46 +6,48 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write-ahead log: its last record, and all that came before it. All logs of a world together are
- * a tree. Every record has the same size, so that two branches have the same LSNs, which is what
- * makes a comparison by numbers alone go wrong (V11).
+ * A simulated WAL: its last record, linked to all earlier ones. The WALs of all nodes together form
+ * a tree. Every record has the same size, so two branches have the same LSNs, which makes a
+ * comparison by timeline number and LSN alone go wrong (V11).
  */
 final class Wal {
 
-    /** LSN of the beginning of the first record. */
+    /** The LSN at which the first record starts. */
     private static final long BASE = 0x3000000L;
 
     private static final long SIZE = 0x100L;
 
-    /** What a record is. */
+    /** The type of a record. */
     enum Kind {
         /** A client's commit. */
         COMMIT,
-        /** The row of an epoch in pgbaton.epoch. */
+        /** The marker of an epoch: its row in pgbaton.epoch. */
         MARKER,
-        /** A promotion: from here on the log is on a timeline of its own. */
+        /** A promotion, which starts a new timeline. */
         PROMOTION,
-        /** A commit of pgbaton itself that no client waits for. */
+        /** One of pgbaton's own commits, for which no client waits. */
         OWN,
-        /** The row of an epoch in pgbaton.site, for the site that its writer is not at. */
+        /**
+         * The baton: an epoch's row in pgbaton.site, which names the site other than its writer's.
+         */
         BATON
     }
 
     final @Nullable Wal before;
     final Kind kind;
 
-    /** The epoch in which it was written, as far as its writer knew. */
+    /** The epoch in which the record was written, as far as its writer knew. */
     final int epoch;
 
     final int timeline;
 
-    /** The node that wrote it. */
+    /** The node that wrote the record. */
     final String writer;
 
-    /** How many records the log has. */
+    /** The number of records in this WAL. */
     final int length;
 
-    /** Of the whole log. */
+    /** The hash of all records in this WAL. */
     final long hash;
 
     private Wal(@Nullable Wal before, Kind kind, int epoch, int timeline, String writer) {
@@ -62,27 +64,27 @@ final class Wal {
         this.hash = StateHash.of(h, writer.hashCode());
     }
 
-    /** The log of an adopted cluster: the marker of epoch 1. */
+    /** Returns the WAL of an adopted cluster, which consists of the marker of epoch 1. */
     static Wal first(String primary) {
         return new Wal(null, Kind.MARKER, 1, 1, primary);
     }
 
-    /** The log of a cluster that is not adopted. */
+    /** Returns the WAL of a cluster that is not adopted. */
     static Wal unmarked(String primary) {
         return new Wal(null, Kind.OWN, 1, 1, primary);
     }
 
-    /** One record more. */
+    /** Returns this WAL with one more record. */
     Wal then(Kind next, int ofEpoch, String by) {
         return new Wal(this, next, ofEpoch, next == Kind.PROMOTION ? timeline + 1 : timeline, by);
     }
 
-    /** Whether this is the other log or the beginning of it. */
+    /** Returns whether this WAL is equal to the other one, or a prefix of it. */
     boolean within(Wal other) {
         return length <= other.length && other.at(length).hash == hash;
     }
 
-    /** The first so many records. */
+    /** Returns the prefix with the given number of records. */
     Wal at(int records) {
         Wal w = this;
         while (w.length > records && w.before != null) {
@@ -91,17 +93,17 @@ final class Wal {
         return w;
     }
 
-    /** The LSN of its end. */
+    /** Returns the LSN of the end of this WAL. */
     long end() {
         return BASE + length * SIZE;
     }
 
-    /** The LSN at which its last record begins. */
+    /** Returns the LSN at which the last record starts. */
     long start() {
         return end() - SIZE;
     }
 
-    /** Its records, oldest first. */
+    /** Returns the records, oldest first. */
     Deque<Wal> records() {
         Deque<Wal> all = new ArrayDeque<>();
         for (Wal w = this; w != null; w = w.before) {
@@ -110,7 +112,7 @@ final class Wal {
         return all;
     }
 
-    /** Whether a promotion of this epoch stands in it. */
+    /** Returns whether this WAL contains a promotion of the given epoch. */
     boolean promotedIn(int inEpoch) {
         for (Wal w = this; w != null; w = w.before) {
             if (w.kind == Kind.PROMOTION && w.epoch == inEpoch) {
@@ -120,7 +122,7 @@ final class Wal {
         return false;
     }
 
-    /** Whether the marker of this epoch stands in it. */
+    /** Returns whether this WAL contains the marker of the given epoch. */
     boolean markedIn(int inEpoch) {
         for (Wal w = this; w != null; w = w.before) {
             if (w.kind == Kind.MARKER && w.epoch == inEpoch) {
@@ -130,17 +132,23 @@ final class Wal {
         return false;
     }
 
-    /** How a walsender with this log answers a standby with the other one. */
+    /** The result of a standby's attempt to stream from a walsender. */
     enum Streaming {
-        /** It has all of it: it goes on from there. */
+        /** The standby's WAL is a prefix of the sender's, and streaming continues from its end. */
         GOES_ON,
-        /** PostgreSQL refuses. */
+        /** PostgreSQL rejects the request. */
         REFUSED,
-        /** By timeline number and LSN it fits, and is another log: two histories in one. */
+        /**
+         * The timeline number and LSN match, but the WAL is different, so the standby would mix two
+         * histories.
+         */
         MIXED
     }
 
-    /** PostgreSQL compares timeline numbers and LSNs, nothing else. */
+    /**
+     * Returns the result of streaming this WAL to a standby. PostgreSQL compares only timeline
+     * numbers and LSNs.
+     */
     Streaming toStandby(Wal standby) {
         if (standby.within(this)) {
             return Streaming.GOES_ON;

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a primary tells of those that stream from it. */
+/** Simulates the statements that query a primary's walsenders. */
 final class Walsenders {
 
     private static final Pattern FLUSHED = Pattern.compile("(?s).*flush_lsn >= '0/(\\w+)'.*");
@@ -41,7 +41,8 @@ final class Walsenders {
                     });
         }
         if (sql.startsWith("select coalesce(string_agg(pid::text")) {
-            // Which they are is no matter: those that connect later have loaded the names.
+            // The process IDs are irrelevant, because a walsender that starts later has loaded the
+            // new {@code synchronous_standby_names}.
             return ModelServer.look(s -> Reply.one("0"));
         }
         Matcher rule = CONFIRMED.matcher(sql);
@@ -81,14 +82,15 @@ final class Walsenders {
         return list.find() ? ModelServer.quoted(list.group(1)) : List.of();
     }
 
-    /** Whether this standby streams from the node and has told that it flushed so far. */
+    /** Returns whether this standby streams from the node, and has flushed up to the given LSN. */
     private static boolean flushed(ModelServer.Sent s, String standby, long lsn) {
         Node at = s.world().nodes[s.world().cluster.index(standby)];
         return at.from == s.node() && at.log.end() >= lsn;
     }
 
     /**
-     * Whether every connected walsender has told that so much is flushed, n of these among them.
+     * Returns whether every connected standby has flushed up to the given LSN, including n of the
+     * named ones.
      */
     private static boolean confirmed(ModelServer.Sent s, List<String> named, int n, long lsn) {
         if (!s.has(Fix.RULE_CONFIRMED)) {
@@ -101,7 +103,10 @@ final class Walsenders {
         return connected && named.stream().filter(name -> flushed(s, name, lsn)).count() >= n;
     }
 
-    /** Whether no walsender has loaded names that have its standby. */
+    /**
+     * Returns whether no walsender has loaded a {@code synchronous_standby_names} that lists its
+     * own standby.
+     */
     private static boolean unnamed(ModelServer.Sent s) {
         if (ModelSettings.standstillLies(s)) {
             return true;

@@ -10,11 +10,11 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All there is at one moment: the nodes, the store, the deciders' tasks that are under way, and
- * what clients were told.
+ * The complete state of the model at one moment: the nodes, etcd, the deciders' running tasks, and
+ * the commits that were acknowledged to clients.
  *
- * <p>Of two sites one is in view: {@link #cluster} and {@link #etcd} are its own, and so is "the
- * decider". Each move {@linkplain #turn turns} to the site that it is about.
+ * <p>With two sites, one site is selected: {@link #cluster}, {@link #etcd} and "the decider" refer
+ * to it. Each move {@linkplain #turn selects} the site that it applies to.
  */
 final class World {
 
@@ -24,22 +24,22 @@ final class World {
     final Node[] nodes;
     Etcd etcd;
 
-    /** The store of the site that is not in view; null: there is one site. */
+    /** The etcd of the site that is not selected, or null if there is only one site. */
     @Nullable Etcd farEtcd;
 
-    /** Whether nothing passes between the sites. */
+    /** Whether the link between the sites is down. */
     boolean cut;
 
-    /** The copy that answers at a node's address; null if every address leads to its node. */
+    /** The copy that responds at a node's address, or null if every address points to its node. */
     @Nullable Copy stranger;
 
     List<RunningTask> procs;
     Budget budget;
 
-    /** The deepest acknowledged record of each epoch. */
+    /** The newest acknowledged record of each epoch. */
     Map<Integer, Wal> acknowledged;
 
-    /** What went wrong in the last step; null: nothing. */
+    /** The violation that occurred in the last step, or null. */
     @Nullable String violation;
 
     private int owned;
@@ -58,12 +58,12 @@ final class World {
         this.procs = List.of();
     }
 
-    /** As the setup has it at its beginning. */
+    /** Returns the initial state for the cluster's setup. */
     static World of(Cluster cluster, Budget budget) {
         return cluster.setup.legacy() ? legacy(cluster, budget) : adopted(cluster, budget);
     }
 
-    /** An adopted cluster: all standbys follow p, everything is loaded. */
+    /** Returns an adopted cluster, in which all standbys follow p and all settings are loaded. */
     private static World adopted(Cluster cluster, Budget budget) {
         Etcd etcd = Etcd.adopted(cluster.setup.adopted());
         Wal log = Wal.first("p");
@@ -93,7 +93,10 @@ final class World {
         return world;
     }
 
-    /** One that was set up by hand: no promises, no slots, no marker, nothing in the store. */
+    /**
+     * Returns a cluster that was set up manually, without promises, slots, a marker or data in
+     * etcd.
+     */
     private static World legacy(Cluster cluster, Budget budget) {
         World world = adopted(cluster, budget);
         world.etcd = Etcd.empty(cluster.setup.adopted());
@@ -122,7 +125,7 @@ final class World {
         return copy;
     }
 
-    /** Brings a site into view, which changes nothing that there is. */
+    /** Selects a site. This does not change the modeled state. */
     void turn(Cluster site) {
         if (site != cluster) {
             Etcd theirs = Objects.requireNonNull(farEtcd);
@@ -132,19 +135,19 @@ final class World {
         }
     }
 
-    /** A copy with this site in view. */
+    /** Returns a copy in which this site is selected. */
     World at(Cluster site) {
         World copy = copy();
         copy.turn(site);
         return copy;
     }
 
-    /** Whether the link lets a site reach a node. */
+    /** Returns whether the state of the link lets a site reach a node. */
     boolean reaches(Cluster site, int node) {
         return !cut || site.has(node);
     }
 
-    /** The link breaks, with every stream and session that goes through it. */
+    /** Cuts the link between the sites, and ends every stream and session that crosses it. */
     void cutLink() {
         cut = true;
         for (int i = 0; i < nodes.length; i++) {
@@ -155,13 +158,16 @@ final class World {
         endSessions((proc, node) -> !reaches(proc.site(), cluster.index(node)));
     }
 
-    /** Makes a node's address lead to a copy, or (null) back to the node. Its sessions end. */
+    /**
+     * Makes a node's address point to a copy or, with null, to the node again. Ends the sessions to
+     * that address.
+     */
     void redirect(int node, @Nullable Copy to) {
         stranger = to;
         endSessions((proc, at) -> at.equals(cluster.name(node)));
     }
 
-    /** Whether the decider may begin one more epoch. */
+    /** Returns whether the budget allows the decider to start one more epoch. */
     boolean epochLeft() {
         if (farEtcd == null) {
             return etcd.highestEpoch() < budget.epochs();
@@ -170,12 +176,14 @@ final class World {
         return begun + 1 < budget.epochs();
     }
 
-    /** Whether a task is of the decider that has the lease now. */
+    /**
+     * Returns whether a task belongs to the decider that currently holds the selected site's lease.
+     */
     boolean decides(RunningTask proc) {
         return proc.state() == RunningTask.State.DECIDES && proc.site() == cluster;
     }
 
-    /** A node that may be changed in this world, and in no other. */
+    /** Returns the node for modification, after copying it if it is shared with another state. */
     Node change(int node) {
         if ((owned & 1 << node) == 0) {
             nodes[node] = nodes[node].copy();
@@ -209,7 +217,7 @@ final class World {
         tidy();
     }
 
-    /** Ends every control session on a node but one; how many there were (I11). */
+    /** Ends all control sessions on a node except the given one, and returns their number (I11). */
     int endOthers(int node, int proc, String session) {
         int ended = 0;
         List<RunningTask> all = new ArrayList<>();
@@ -241,7 +249,8 @@ final class World {
 
     RunningTask begin(Task task) {
         if (!writes()) {
-            // Whoever wrote to the store before has ended, or lost the lease.
+            // Every task that wrote to etcd has ended or lost the lease, so the revisions can be
+            // reset.
             etcd = etcd.countedAnew();
         }
         List<RunningTask> all = new ArrayList<>(procs);
@@ -255,7 +264,7 @@ final class World {
         return proc;
     }
 
-    /** Forgets what is over. */
+    /** Removes the tasks that have ended. */
     private void tidy() {
         List<RunningTask> left = new ArrayList<>(procs.size());
         for (RunningTask proc : procs) {
@@ -284,7 +293,7 @@ final class World {
         throw new IllegalStateException("no process " + id);
     }
 
-    /** The decider goes; its successor has the lease. */
+    /** Makes the decider lose its lease to a successor. */
     void depose(RunningTask.State fate) {
         etcd = etcd.elected();
         if (etcd.suspicion().isPresent()) {
@@ -294,7 +303,7 @@ final class World {
         tidy();
     }
 
-    /** Whether the decider is in the middle of something that it does one at a time. */
+    /** Returns whether a task occupies the decider's main thread. */
     boolean busy() {
         for (RunningTask proc : procs) {
             if (proc.busy() && proc.site() == cluster) {
@@ -304,7 +313,7 @@ final class World {
         return false;
     }
 
-    /** Whether the decider does something that writes to the store. */
+    /** Returns whether the decider is running a task that writes to etcd. */
     private boolean writes() {
         for (RunningTask proc : procs) {
             if (decides(proc) && proc.execution().task().what().writes()) {
@@ -331,13 +340,15 @@ final class World {
         }
         long running = 0;
         for (RunningTask proc : procs) {
-            // It does not matter which of them began first.
+            // A sum makes the hash independent of the order in which the tasks started.
             running += StateHash.of(StateHash.SEED, proc.hash());
         }
         return StateHash.of(h, running);
     }
 
-    /** The same whichever site is in view. */
+    /**
+     * Returns a hash of both sites' etcd and the link, which does not depend on the selected site.
+     */
     private long stores() {
         if (farEtcd == null) {
             return etcd.hash();

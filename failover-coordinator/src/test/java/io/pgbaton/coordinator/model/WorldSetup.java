@@ -14,20 +14,20 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a world is made of: its nodes, its first rule, and which of the specification's fixes are
- * switched off in it.
+ * The configuration of a {@link World}: its nodes, its first quorum rule, and the fixes that are
+ * disabled.
  *
- * @param nodes p, the first primary, and the standbys v, w, x
- * @param voters the standbys of the first rule
- * @param n of the first rule
- * @param fenceReaches whether the early fence (step 2) may reach the old primary; no step rests on
- *     it
- * @param lags which processes may read their files later than the postmaster
- * @param legacy whether it is not adopted yet: p and its standbys were set up by hand
- * @param shut nodes whose pg_hba.conf lets no standby in
- * @param off the fixes that are switched off
- * @param sites whether there are two: a with p and the voters, and b with x and y
- * @param copies whether the address of a node may lead to an old copy of it
+ * @param nodes the first primary p, followed by the standbys v, w, x and so on
+ * @param voters the voters of the first rule
+ * @param n the n of the first rule
+ * @param fenceReaches whether the early fence (step 2) can reach the old primary; no step depends
+ *     on it
+ * @param lags the processes that may reload their configuration later than the postmaster
+ * @param legacy whether the cluster was set up manually and is not yet adopted
+ * @param shut the nodes whose pg_hba.conf rejects all standbys
+ * @param off the disabled fixes
+ * @param sites whether there are two sites: a with p and the voters, and b with x and y
+ * @param copies whether a node's address may point to an old copy of the node
  */
 record WorldSetup(
         List<String> nodes,
@@ -41,7 +41,7 @@ record WorldSetup(
         boolean sites,
         boolean copies) {
 
-    /** Children of a postmaster. */
+    /** The child processes of a postmaster that may reload their configuration late. */
     enum Lag {
         WALSENDERS,
         STARTUP
@@ -53,7 +53,9 @@ record WorldSetup(
     static final List<String> AT_SECOND = List.of("x", "y");
     static final List<String> VANTAGES = List.of("a", "b", "c");
 
-    /** So many nodes, ANY n of all standbys, nothing switched off. */
+    /**
+     * Returns a setup with this many nodes, {@code ANY n} of all standbys, and all fixes enabled.
+     */
     static WorldSetup of(int nodes, int n) {
         List<String> names = ALL.subList(0, nodes);
         Set<String> voters = Set.copyOf(names.subList(1, nodes));
@@ -61,7 +63,10 @@ record WorldSetup(
                 names, voters, n, false, Set.of(), false, Set.of(), Set.of(), false, false);
     }
 
-    /** Site a serves with so many nodes and ANY 1, and b follows. Of two, w is never there. */
+    /**
+     * Returns a setup in which site a is active, with this many nodes and {@code ANY 1}, and b is
+     * the standby site. With two nodes at a, w does not exist.
+     */
     static WorldSetup twoSites(int atFirst) {
         Set<String> voters = Set.copyOf(ALL.subList(1, atFirst));
         return new WorldSetup(
@@ -125,16 +130,16 @@ record WorldSetup(
     }
 
     /**
-     * Another cluster file of the same nodes.
+     * Returns a variant of the cluster file with the same nodes.
      *
-     * @param asked acknowledgements that it asks for
-     * @param unwanted the node that may not be a voter; empty: none
+     * @param asked the value of {@code synchronousStandbys}
+     * @param unwanted the node that is not promotable, or empty for none
      */
     ClusterSpec spec(int asked, String unwanted) {
         return ClusterSpecReader.read(yaml(asked, unwanted), "the model");
     }
 
-    /** The cluster file as one of two sites has it. */
+    /** Returns the cluster file as one of two sites sees it. */
     ClusterSpec specAt(String site) {
         String both = yaml(n, "") + "  sites: { first: a, second: b }\n";
         return ClusterSpecReader.read(SiteText.at(both, site), "the model");

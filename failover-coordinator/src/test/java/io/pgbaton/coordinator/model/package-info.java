@@ -1,6 +1,6 @@
 /**
- * The recovery explored: its production code runs, step by step and in every order, against small
- * models of PostgreSQL nodes and of etcd (docs/model.md).
+ * A model checker for the recovery. It runs the production code, step by step and in every order of
+ * events, against simulated PostgreSQL nodes and a simulated etcd (docs/model.md).
  */
 @NullMarked
 package io.pgbaton.coordinator.model;

@@ -19,7 +19,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** pg1 is dead, pg2 cut off from it, pg3 missing. */
+/**
+ * Tests how the decider handles a request for a forced failover. pg1 is dead, pg2 is cut off from
+ * it, and pg3 is missing.
+ */
 class ForcedFailoversTest {
 
     private final DeciderFixture fixture = new DeciderFixture("");
@@ -103,7 +106,10 @@ class ForcedFailoversTest {
         assertThat(order().state()).isEqualTo(State.REFUSED);
     }
 
-    /** With the voters that are missing it could go on: two primaries. */
+    /**
+     * The old primary could keep committing with the missing voters, and there would be two
+     * primaries.
+     */
     @Test
     void shouldWithdrawAnOrderWhenThePrimaryIsBackBeforeAnybodyWasChosen() {
         // Given

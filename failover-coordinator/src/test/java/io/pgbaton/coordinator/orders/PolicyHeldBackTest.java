@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** pg1 answers and cannot write: what holds back the switchover that the cluster file asks for. */
+/** Tests what blocks an automatic switchover when pg1 responds but cannot write. */
 class PolicyHeldBackTest {
 
     private WritelessPrimary pg1 = new WritelessPrimary("onDiskFull: switchover");
@@ -112,7 +112,10 @@ class PolicyHeldBackTest {
         assertThat(pg1.asked().orElseThrow().waiting()).isTrue();
     }
 
-    /** It cost the clients something. */
+    /**
+     * A switchover that was started has disturbed the clients, so the next one waits for {@code
+     * failover.blockAfter}.
+     */
     @Test
     void shouldWaitAsAfterAFailoverAfterOneThatBegan() {
         // Given

@@ -14,12 +14,18 @@ import io.pgbaton.coordinator.recovery.PoolPauses;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** pg1 answers and cannot write: the switchover that the policy has asked for is served. */
+/**
+ * Tests how the decider handles the automatic switchover that it has requested because pg1 responds
+ * but cannot write.
+ */
 class PolicyServedTest {
 
     private final WritelessPrimary pg1 = new WritelessPrimary("onDiskFull: switchover");
 
-    /** A person's request refuses a primary that is not healthy; this one is for nothing else. */
+    /**
+     * An operator's switchover requires a healthy primary, but an automatic one requires the
+     * verdict that triggered it.
+     */
     @Test
     void shouldBeginOnlyWhileThePrimaryIsSo() {
         // Given
@@ -32,7 +38,9 @@ class PolicyServedTest {
         assertThat(objections()).containsExactly("primary");
     }
 
-    /** What could not be taken back is not begun: here no node can be reached. */
+    /**
+     * A switchover that could not be rolled back is not started. In this test no node is reachable.
+     */
     @Test
     void shouldNotBeginWhereANodeCannotStoreASetting() {
         // Given

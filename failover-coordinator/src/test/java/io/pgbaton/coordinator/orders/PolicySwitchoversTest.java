@@ -12,7 +12,9 @@ import io.pgbaton.coordinator.decider.WritelessPrimary;
 import io.pgbaton.coordinator.domain.Verdict;
 import org.junit.jupiter.api.Test;
 
-/** pg1 answers and cannot write: when the cluster file has a switchover asked for. */
+/**
+ * Tests when the decider requests an automatic switchover because pg1 responds but cannot write.
+ */
 class PolicySwitchoversTest {
 
     private WritelessPrimary pg1 = new WritelessPrimary("onDiskFull: switchover");

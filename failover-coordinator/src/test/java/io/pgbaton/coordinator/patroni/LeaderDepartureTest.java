@@ -25,7 +25,7 @@ class LeaderDepartureTest {
         assertThat(departure()).isEmpty();
     }
 
-    /** In a pause, and in failsafe mode, all is well without the key. */
+    /** While Patroni is paused or in failsafe mode, a healthy primary may have no leader key. */
     @Test
     void shouldNotMissTheKeyAloneWhileThePrimaryWrites() {
         // Given

@@ -26,7 +26,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Patroni has given the lead from pg1 to pg2, and clients wait. */
+/**
+ * Tests the decider of a Patroni cluster after Patroni has moved the leader from pg1 to pg2, while
+ * clients are waiting.
+ */
 class PatroniEngineTest {
 
     private final DeciderFixture fixture = new DeciderFixture("");
@@ -99,7 +102,7 @@ class PatroniEngineTest {
                 .isEqualTo("pg2 takes the writes, 3600000 ms after the failover began.");
     }
 
-    /** Nobody comes by itself, however long one waits. */
+    /** A paused Patroni never elects a new leader, so waiting before the alert would not help. */
     @Test
     void shouldSayAtOnceWhatEndsAPauseInWhichThePrimaryDied() {
         // Given

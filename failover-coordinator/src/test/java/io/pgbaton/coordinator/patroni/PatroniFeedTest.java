@@ -15,7 +15,7 @@ class PatroniFeedTest {
 
     private final MemoryStore store = new MemoryStore();
 
-    /** As Patroni itself joins them (patroni/dcs/__init__.py). */
+    /** The namespace and the scope are joined as Patroni joins them (patroni/dcs/__init__.py). */
     @ParameterizedTest
     @CsvSource({
         "/service,      shop, /service/shop/",
@@ -46,7 +46,7 @@ class PatroniFeedTest {
         }
     }
 
-    /** pgbaton's own keys may be read all the same. */
+    /** pgbaton may be allowed to read its own keys, but not Patroni's. */
     @Test
     void shouldSayWhichRightItLacks() {
         // Given

@@ -98,7 +98,7 @@ class PatroniFitnessTest {
         assertThat(succession("pg2")).isEqualTo(new Forecast.Succession.Of(List.of("pg2")));
     }
 
-    /** Only a synchronous standby has all that was acknowledged. */
+    /** Only a synchronous standby has every acknowledged commit. */
     @Test
     void shouldForetellThatNobodyWouldLead() {
         // When
@@ -126,7 +126,7 @@ class PatroniFitnessTest {
                         nobody -> assertThat(nobody.why()).endsWith("patronictl resume shop"));
     }
 
-    /** By what is known where one standby alone answers. */
+    /** Returns the forecast for the case that only this standby responds. */
     private Forecast.Succession succession(String answering) {
         return PatroniSuccession.of(
                 SPEC,

@@ -23,7 +23,10 @@ class PatroniHttpTest {
 
     private static final ServerAddress API = ServerAddress.http("http://10.0.0.1:8008/patroni");
 
-    /** Clients need not wait for what may still come of it. */
+    /**
+     * Without a connection the request was certainly not sent, so clients need not wait for a
+     * switchover.
+     */
     @Test
     void shouldKnowThatNothingWasAskedWithoutAConnection() {
         // When
@@ -39,7 +42,7 @@ class PatroniHttpTest {
                         answer -> assertThat(answer.why()).contains("firewall"));
     }
 
-    /** Clients are paused meanwhile, and the request may have been taken up. */
+    /** Clients are paused during the request, and Patroni may already have accepted it. */
     @ParameterizedTest
     @EnumSource
     void shouldNotWaitForAMemberThatDiesInTheMidstOfItsAnswer(RudeServer.Manner manner)
@@ -73,7 +76,7 @@ class PatroniHttpTest {
         assertThat(http.answers(api)).isFalse();
     }
 
-    /** The texts are Patroni's. */
+    /** The response texts are those that Patroni sends. */
     @ParameterizedTest
     @CsvSource({
         "401, not authenticated,           correct spec.patroni.api",

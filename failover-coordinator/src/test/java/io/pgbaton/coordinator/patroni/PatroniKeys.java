@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of three members as Patroni 4.0 writes them, pg1 the leader, and what is seen of it. */
+/**
+ * The etcd keys of three members as Patroni 4.0 writes them, with pg1 as the leader, and
+ * observations of these members.
+ */
 final class PatroniKeys {
 
     static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
@@ -62,12 +65,15 @@ final class PatroniKeys {
         return Judgements.of(verdict, "a reason");
     }
 
-    /** What vantage a saw of pg1 just now; null: nothing. */
+    /**
+     * Returns evidence with a fresh observation of pg1 from vantage a, or no evidence if the state
+     * is null.
+     */
     static Evidence seen(@Nullable NodeState pg1) {
         return pg1 == null ? new Evidence(Map.of()) : seen("pg1", pg1);
     }
 
-    /** What vantage a saw of a member just now. */
+    /** Returns evidence with a fresh observation of a member from vantage a. */
     static Evidence seen(String member, NodeState state) {
         NodeObserved observed =
                 new NodeObserved(

@@ -16,7 +16,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Patroni names no synchronous standby, as for some seconds after each failover. */
+/**
+ * Tests the alert for a Patroni cluster without a synchronous standby, which is normal for a few
+ * seconds after each failover.
+ */
 class PatroniMaintenanceTest {
 
     private final DeciderFixture fixture = new DeciderFixture("");
@@ -55,7 +58,7 @@ class PatroniMaintenanceTest {
         assertThat(fixture.told.getLast()).isInstanceOf(AlertResolved.class);
     }
 
-    /** Patroni has no synchronous standby for a moment after each role change. */
+    /** Patroni briefly has no synchronous standby after each failover or switchover. */
     @Test
     void shouldNotAddUpTheMomentsAfterTwoRoleChanges() {
         // Given
@@ -73,7 +76,7 @@ class PatroniMaintenanceTest {
         assertThat(((AlertOpened) fixture.told.getFirst()).alert()).isEqualTo("later");
     }
 
-    /** Then writes wait, and no commit is on the primary only. */
+    /** In strict mode writes wait, so no acknowledged commit exists only on the primary. */
     @Test
     void shouldLeaveItToNoWritesWhereCommitsWaitForAStandby() {
         // Given

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The servers do not answer: Patroni's keys tell. */
+/** Tests the readiness checks that use only Patroni's keys. The servers do not respond. */
 class PatroniReadinessTest {
 
     private final DeciderFixture fixture = new DeciderFixture("");

@@ -30,7 +30,10 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** A journal is open since pg1 is missed; whoever is asked takes writes on timeline 4. */
+/**
+ * Tests how a Patroni failover is sealed. A journal is open because pg1 is unreachable, and every
+ * node that is queried accepts writes on timeline 4.
+ */
 class PatroniRecoveryTest {
 
     private static final Clock CLOCK = Clock.fixed(PatroniKeys.NOON, ZoneOffset.UTC);
@@ -78,7 +81,7 @@ class PatroniRecoveryTest {
                 .endsWith("see patronictl list");
     }
 
-    /** As in a cluster of two whose primary has died. */
+    /** This happens in a two-node cluster whose primary has died. */
     @Test
     void shouldSealALeaderThatIsTheOnlyMemberLeft() {
         // Given
@@ -99,9 +102,9 @@ class PatroniRecoveryTest {
         return found instanceof Found.Nobody(String why) ? why : "somebody is found";
     }
 
-    /** Once. */
+    /** Checks Patroni's keys once, without waiting for a leader. */
     private Found look() {
-        // Patroni's values are not all JSON: they are written as they are.
+        // Not all of Patroni's values are JSON, so they are stored verbatim.
         patroni.keys.forEach(
                 (key, value) ->
                         store.put(

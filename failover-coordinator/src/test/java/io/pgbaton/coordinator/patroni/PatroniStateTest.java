@@ -50,7 +50,10 @@ class PatroniStateTest {
                 .hasToString("epoch 2, pg1, ANY 1 (\"pg2\")");
     }
 
-    /** Any two of three standbys: Patroni stores how many need not. */
+    /**
+     * Patroni's {@code quorum} is the number of synchronous standbys that need not acknowledge a
+     * commit.
+     */
     @Test
     void shouldKnowHowManyOfAQuorumAcknowledge() {
         // Given
@@ -60,7 +63,7 @@ class PatroniStateTest {
         assertThat(patroni.state().rule(new Epoch(2), "pg1").orElseThrow().n()).isEqualTo(1);
     }
 
-    /** patronictl moves the role there, too. */
+    /** patronictl also allows a switchover to a member with these tags. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -77,7 +80,10 @@ class PatroniStateTest {
         assertThat(member("pg3").candidate()).isTrue();
     }
 
-    /** Docker Compose makes such names, and IPv6 stands in brackets in a URL. */
+    /**
+     * Docker Compose creates host names with underscores, and a URL has an IPv6 address in
+     * brackets.
+     */
     @ParameterizedTest
     @CsvSource({
         "shop_pg3_1, shop_pg3_1",
@@ -111,7 +117,7 @@ class PatroniStateTest {
                 .satisfies(rule -> assertThat(rule.voters()).containsExactly("pg2", "pg3"));
     }
 
-    /** With synchronous_mode_strict commits wait until some standby is there. */
+    /** With synchronous_mode_strict, commits wait until any standby is available. */
     @Test
     void shouldKnowThatCommitsWaitForAnyStandbyWhereNoneIsSynchronous() {
         // Given

@@ -4,7 +4,7 @@ import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import org.jspecify.annotations.Nullable;
 
-/** No member's API can be reached from here. */
+/** A {@link PatroniApi} for which no member is reachable. */
 record SilentApi() implements PatroniApi {
 
     @Override

@@ -29,7 +29,7 @@ class StayingPrimaryTest {
         assertThat(serves(journal(Journal.Kind.FAILOVER), new Verdict.Dead(), SOON)).isFalse();
     }
 
-    /** The request may be on its way, sent by a decider that is gone. */
+    /** A previous decider may have sent a switchover request that Patroni has not yet recorded. */
     @Test
     void shouldNotBeforePatroniCanHaveToldOfARequest() {
         // Given

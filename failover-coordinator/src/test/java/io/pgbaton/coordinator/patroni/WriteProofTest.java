@@ -20,10 +20,10 @@ class WriteProofTest {
 
     private static final NodeAddress PG2 = new NodeAddress("pg2", "10.0.0.2", 5432);
 
-    /** What the server says to a login; null: it lets everybody in. */
+    /** The error with which a login fails, or null if logins succeed. */
     private @Nullable NodeException refusal;
 
-    /** The file that it writes its WAL to; null: it writes none. */
+    /** The WAL segment that the server is writing, or null if it does not accept writes. */
     private @Nullable String segment;
 
     private final WriteProof proof =

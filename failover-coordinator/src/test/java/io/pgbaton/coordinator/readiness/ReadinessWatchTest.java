@@ -12,7 +12,10 @@ import io.pgbaton.events.AlertOpened;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** No node is asked anything here: what nodes say is tried on real servers (ReadinessIT). */
+/**
+ * Tests the scheduling and alerts of {@link ReadinessWatch}, with nodes to which every connection
+ * fails. ReadinessIT tests the checks themselves on real servers.
+ */
 class ReadinessWatchTest {
 
     private static final Promise MINE = new Promise(new Epoch(4), 7);
@@ -42,7 +45,7 @@ class ReadinessWatchTest {
                         });
     }
 
-    /** What keeps it from coming back may be just that. */
+    /** The problem that was found earlier may be the reason why the node does not come back. */
     @Test
     void shouldStillKnowWhatANodeLackedWhenItWentDown() {
         // Given
@@ -68,7 +71,9 @@ class ReadinessWatchTest {
         assertThat(watch.now().defects()).isEmpty();
     }
 
-    /** An alert is due within a minute, and ends soon after the repair. */
+    /**
+     * The shorter interval raises the alert within a minute, and resolves it soon after the fix.
+     */
     @Test
     void shouldLookAgainSoonerWhereSomethingWasFound() {
         // Given

@@ -11,14 +11,14 @@ import io.pgbaton.operations.readiness.Defect;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** r1, the primary, refuses connections; r2 and r3 answer. */
+/** Tests the rehearsal of a failover. The primary r1 refuses connections, and r2 and r3 respond. */
 class RehearsalTest {
 
     private final RecoveryFixture fixture = new RecoveryFixture();
     private final Rehearsal rehearsal =
             new Rehearsal(fixture.context, new Promise(Epoch.FIRST, fixture.book.token()), "r1");
 
-    /** I12: the node has promised nothing more afterwards, nor less. */
+    /** I12: the rehearsal neither raises nor lowers the node's promise. */
     @Test
     void shouldChangeNothingOnANode() throws Exception {
         // Given
@@ -56,7 +56,7 @@ class RehearsalTest {
                         });
     }
 
-    /** Its decider knows more; it is told otherwise. */
+    /** A higher promise comes from a newer decider, and is reported elsewhere. */
     @Test
     void shouldLeaveANodeAloneThatHasPromisedItselfHigher() throws Exception {
         // Given

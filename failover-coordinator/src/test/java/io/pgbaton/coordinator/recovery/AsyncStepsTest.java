@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /**
- * What is done beside something else (docs/decisions/0069) is still done before what needs it, and
- * not before it may be.
+ * Tests that steps which run in parallel (docs/decisions/0069) still finish before the steps that
+ * depend on them, and do not start too early.
  */
 class AsyncStepsTest {
 
@@ -36,7 +36,10 @@ class AsyncStepsTest {
                 .isBetween(0, first(seen, s -> s.is("r2", "pg_promote")));
     }
 
-    /** A slot leads nowhere without an upstream, and that comes once the switch was seen. */
+    /**
+     * The slot name has no effect without an upstream server, which is set only after the timeline
+     * switch was observed.
+     */
     @Test
     void I13_shouldReadyAStandbyThatHasNoUpstream() {
         // When
@@ -56,7 +59,7 @@ class AsyncStepsTest {
                         s -> assertThat(s.phase()).isGreaterThanOrEqualTo(RecoveryPhase.SEALING));
     }
 
-    /** Else it would be sent by a thread that nobody waits for any more. */
+    /** Otherwise a standby could be repointed by a thread that outlives the recovery attempt. */
     @Test
     void shouldHaveSentEverybodyWhenTheRunIsOverWithoutAMarker() {
         // Given
@@ -95,8 +98,8 @@ class AsyncStepsTest {
     }
 
     /**
-     * V8: the candidate has to get all that the old primary has flushed. Until they reload nothing
-     * is taken from the standbys, whatever stands in their files.
+     * V8: the candidate must receive everything that the old primary has flushed. The standbys keep
+     * streaming until they reload, whatever their configuration files say.
      */
     @Test
     void shouldTakeNoUpstreamAwayBeforeTheStandstill() {
@@ -120,7 +123,7 @@ class AsyncStepsTest {
         }
     }
 
-    /** Where the first of these stands; -1: nowhere. */
+    /** Returns the index of the first matching statement, or -1 if there is none. */
     private static int first(List<Statement> seen, Predicate<Statement> wanted) {
         for (int i = 0; i < seen.size(); i++) {
             if (wanted.test(seen.get(i))) {

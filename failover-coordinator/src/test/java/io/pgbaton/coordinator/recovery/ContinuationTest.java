@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** I10: r2 was chosen with whole records up to 0/2FFFFF0 and a torn one up to 0/3000000. */
+/**
+ * Tests how a recovery is resumed once it has a candidate (I10). r2 was chosen with complete
+ * records up to 0/2FFFFF0, and a torn record up to 0/3000000.
+ */
 class ContinuationTest {
 
     private final RecoveryFixture fixture = new RecoveryFixture();
@@ -47,7 +50,10 @@ class ContinuationTest {
         assertThat(fixture.r2.standby).isFalse();
     }
 
-    /** Its data were replaced by older ones, or by those of a node on another timeline. */
+    /**
+     * The candidate's data was replaced with older data, or with that of a node on another
+     * timeline.
+     */
     @ParameterizedTest
     @CsvSource({"1, 0/2FFFFEF", "2, 0/3000000"})
     void shouldNotPromoteACandidateThatIsNotAsItWasChosen(int timeline, String end) {
@@ -87,7 +93,10 @@ class ContinuationTest {
         assertThat(fixture.r3.files.get("primary_conninfo")).contains("r2.invalid");
     }
 
-    /** It may have followers, who acknowledge by the new rule at once: that rule has to count. */
+    /**
+     * Standbys may already follow the candidate, and would acknowledge commits under the new rule
+     * at once, so that rule must already count.
+     */
     @Test
     void I3_shouldJournalSealingBeforeAPromotedCandidateIsArmed() {
         // Given
@@ -110,7 +119,7 @@ class ContinuationTest {
         assertThat(phases).containsExactly(RecoveryPhase.SEALING);
     }
 
-    /** I6: PROMOTING does not say that its predecessor had armed it. */
+    /** I6: the phase PROMOTING does not prove that the previous decider has armed the candidate. */
     @Test
     void shouldArmACandidateWhosePromotionIsUnderWay() {
         // Given
@@ -156,7 +165,10 @@ class ContinuationTest {
         assertThat(fixture.r2.altered).noneMatch(sql -> sql.contains("synchronous_standby_names"));
     }
 
-    /** Killed in mid-promotion, it wrote on: what lies past the whole records is its own [T10]. */
+    /**
+     * The candidate was killed in mid-promotion and wrote more WAL, so whatever follows its last
+     * complete record at the fork is its own [T10].
+     */
     @Test
     void shouldLetNobodyFollowPastWhatTheCandidateWasChosenWith() {
         // Given

@@ -15,7 +15,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** I6 where n = 0: names are empty under a rule that says so, and only there. */
+/**
+ * Tests I6 for n = 0: {@code synchronous_standby_names} is empty only while a rule with n = 0 is
+ * recorded in etcd.
+ */
 class EmptyNamesTest {
 
     private static final String NAMES = "alter system set synchronous_standby_names = ";
@@ -28,7 +31,10 @@ class EmptyNamesTest {
     private final DurabilityRule none =
             new DurabilityRule(one.epoch(), one.primary(), new TreeSet<>(one.voters()), 0);
 
-    /** Each statement that sets names, with the rules that the store had when it was sent. */
+    /**
+     * A statement that sets {@code synchronous_standby_names}, and the rules that were in etcd when
+     * it was sent.
+     */
     private record Naming(String sql, List<DurabilityRule> rules) {}
 
     private final List<Naming> namings = new CopyOnWriteArrayList<>();
@@ -68,7 +74,7 @@ class EmptyNamesTest {
         assertThat(recorded().rules()).containsExactly(one);
     }
 
-    /** T1: names that are set and loaded prove nothing as long as no commit waits. */
+    /** T1: that the setting is loaded proves nothing until a commit has been observed waiting. */
     @Test
     void I6_shouldTrustNamesOnlyAfterACommitWasSeenWaiting() throws NodeException {
         // Given
@@ -103,7 +109,7 @@ class EmptyNamesTest {
         assertThat(recorded().rules()).contains(none);
     }
 
-    /** A failover to the only node that is left, which may serve alone. */
+    /** The failover promotes the only remaining node, which may then commit without a standby. */
     @Test
     void I6_shouldEmptyTheNamesOfACandidateOnlyOnceItsRuleIsJournaled() {
         // Given

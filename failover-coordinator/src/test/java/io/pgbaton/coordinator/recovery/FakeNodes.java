@@ -21,8 +21,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Servers that know as much SQL as a recovery or an adoption sends: settings in files, a log with
- * an end, a promotion. Every setting is loaded at once. A node that is not set up refuses.
+ * Fake servers that understand the SQL of a recovery and an adoption. Each has configuration files
+ * and a WAL position, and can be promoted. Settings take effect immediately. Connections to a node
+ * that was not added are refused.
  */
 public final class FakeNodes implements NodeDialer {
 
@@ -37,7 +38,10 @@ public final class FakeNodes implements NodeDialer {
                     "select distinct on \\(name\\) name, setting from pg_file_settings"
                             + " where name in \\((.*)\\) order by name, seqno desc");
 
-    /** What adoption reads of each node but its role, and what it finds: nothing is wrong. */
+    /**
+     * The columns that an adoption reads from each node, apart from its role. {@link #FOUND} has
+     * their values for a node without problems.
+     */
     private static final String FACTS =
             "system,version,timeline,readonly,upstream,address,followers,schema,files,rewindable";
 
@@ -46,14 +50,14 @@ public final class FakeNodes implements NodeDialer {
 
     private final Map<String, Node> nodes = new ConcurrentHashMap<>();
 
-    /** One server; a standby on timeline 1 unless told. */
+    /** One fake server, by default a standby on timeline 1. */
     public static final class Node {
         public final Map<String, String> files = new ConcurrentHashMap<>();
 
-        /** What it may not set. */
+        /** The settings for which {@code ALTER SYSTEM} fails with "permission denied". */
         public final Set<String> denied = ConcurrentHashMap.newKeySet();
 
-        /** Each {@code ALTER SYSTEM}, in order. */
+        /** The executed {@code ALTER SYSTEM} statements, in order. */
         public final List<String> altered = new CopyOnWriteArrayList<>();
 
         public volatile boolean standby = true;
@@ -61,13 +65,13 @@ public final class FakeNodes implements NodeDialer {
         volatile String received = "0/3000000";
         volatile String replayed = "0/3000000";
 
-        /** Where timeline 1 was left, once it is on another. */
+        /** The LSN at which the node left timeline 1, if it is on another timeline. */
         volatile String leftAt = "0/3000000";
 
         public volatile boolean paused;
     }
 
-    /** Sets one up, or finds it. */
+    /** Returns the node with this name, and creates it if necessary. */
     public Node add(String name) {
         return nodes.computeIfAbsent(name, n -> new Node());
     }
@@ -190,7 +194,7 @@ public final class FakeNodes implements NodeDialer {
                 nodes.keySet().forEach(name -> names.add(List.of(name)));
                 return new Rows(List.of("application_name"), names);
             }
-            // What was asked to be so is so.
+            // Any other query checks a condition, which is reported as true.
             return one("t");
         }
     }

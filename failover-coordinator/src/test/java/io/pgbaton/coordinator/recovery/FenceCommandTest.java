@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Real processes. */
+/** Tests when {@code fence.command} is run, using real processes. */
 class FenceCommandTest {
 
     @TempDir Path folder;

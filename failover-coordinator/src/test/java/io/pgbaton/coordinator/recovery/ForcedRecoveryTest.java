@@ -28,7 +28,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** r1 is dead and r3 cannot be revoked: {@code ANY 1 (r2,r3)} asks for both. */
+/**
+ * Tests forced failovers. r1 is dead and r3 cannot be revoked, although {@code ANY 1 (r2,r3)}
+ * requires both voters to be revoked.
+ */
 class ForcedRecoveryTest {
 
     private static final FailoverReport FOUND =
@@ -86,7 +89,10 @@ class ForcedRecoveryTest {
         assertThat(fixture.r2.standby).isTrue();
     }
 
-    /** The order is for its epoch; a later one has to prove everything again. */
+    /**
+     * A forced failover applies only to its own epoch, and a later epoch must prove everything
+     * again.
+     */
     @Test
     void shouldNotStandForAnotherEpoch() {
         // Given
@@ -149,9 +155,9 @@ class ForcedRecoveryTest {
     }
 
     /**
-     * r1 may be back by then, have followed r3, and have acknowledged its last commits. If the
-     * command ran here, it would switch r1 off before its log is read: those commits would be lost,
-     * or nobody could be promoted.
+     * When an open epoch is replaced, r1 may be back, may have followed r3, and may have
+     * acknowledged r3's last commits. The fence command would then power off r1 before its WAL
+     * position is read. Those commits would be lost, or no node could be promoted.
      */
     @Test
     void shouldRunTheFenceCommandOnlyWhereNoEpochWasOpen(@TempDir Path folder) {
@@ -166,12 +172,13 @@ class ForcedRecoveryTest {
 
         // Then
         assertThat(List.of(replaced, begun)).hasOnlyElementsOfType(Outcome.Sealed.class);
-        // Nobody waits for a command. Where the later one has ended, an earlier one would have too.
+        // A recovery does not wait for the command. Once the later command has finished, an earlier
+        // one would have finished too.
         await().until(() -> Files.exists(folder.resolve("first-r1")));
         assertThat(folder.resolve("replacing-r1")).doesNotExist();
     }
 
-    /** What a decider that died left behind is executed by the next, by the same order. */
+    /** If the decider dies, its successor continues the forced failover under the same request. */
     @Test
     void shouldBeGoneOnWithByASuccessor() {
         // Given
@@ -196,7 +203,8 @@ class ForcedRecoveryTest {
     }
 
     /**
-     * This test's nodes; the fence command makes a file of this name, a dash and the node's name.
+     * Returns this test's fixture with a fence command that creates a file, named after {@code
+     * marker}, a dash and the node.
      */
     private static RecoveryFixture fencing(Path marker) {
         RecoveryFixture fencing =
@@ -206,7 +214,7 @@ class ForcedRecoveryTest {
         return fencing;
     }
 
-    /** An open epoch 2 in which r3 is to be promoted. */
+    /** Opens epoch 2 with r3 as its candidate, and returns its journal. */
     private static Journal withR3Chosen(RecoveryFixture fixture) {
         Journal begun = Epochs.begin(fixture.book, "r1", "dead", RecoveryFixture.NOW);
         DurabilityRule rule =

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** I4: a standby, r3, is revoked by the handshake of step 3 and by nothing less. */
+/** Tests I4: the standby r3 counts as revoked only after the complete handshake of step 3. */
 class HandshakeTest {
 
     private static final String ASK = "select pg_wal_replay_pause()";
@@ -56,7 +56,7 @@ class HandshakeTest {
                         LIFT);
     }
 
-    /** T12: its session is ahead of it. */
+    /** T12: the session may have loaded the new settings before the postmaster. */
     @Test
     void I4_shouldNotCountAVoterWhosePostmasterMayHaveTheOldUpstream() {
         // Given
@@ -77,7 +77,10 @@ class HandshakeTest {
         assertThat(dialer.sentTo("r3")).doesNotContain(ASK);
     }
 
-    /** T2: one that connects has a process, and no row in pg_stat_wal_receiver. */
+    /**
+     * T2: a WAL receiver that is still connecting has a process, but no row in
+     * pg_stat_wal_receiver.
+     */
     @Test
     void I4_shouldNotCountAVoterWithAReceiverProcess() {
         // Given
@@ -91,7 +94,7 @@ class HandshakeTest {
                 .anyMatch(sql -> sql.contains("backend_type = 'walreceiver'"));
     }
 
-    /** T8: the startup process waits in the pause while the receiver streams on. */
+    /** T8: the startup process is paused while the WAL receiver keeps streaming. */
     @Test
     void I4_shouldLiftAPauseThatWasReachedWithAReceiverStreaming() {
         // Given
@@ -102,7 +105,7 @@ class HandshakeTest {
         assertThat(dialer.sentTo("r3")).contains(LIFT);
     }
 
-    /** T3: asked for is not reached. */
+    /** T3: a pause that is only requested has not yet been reached. */
     @Test
     void I4_shouldNotCountAVoterWhoseStartupProcessHasNotRun() {
         // Given
@@ -112,7 +115,7 @@ class HandshakeTest {
         assertNotRevoked();
     }
 
-    /** T7, T9: the pause is refused once a promotion is under way. */
+    /** T7, T9: the pause request fails once a promotion is in progress. */
     @Test
     void I4_shouldNotCountAVoterThatIsBeingPromoted() {
         // Given
@@ -129,7 +132,7 @@ class HandshakeTest {
         assertThatExceptionOfType(NodeException.class).isThrownBy(this::revoke);
     }
 
-    /** A pause that stood before was reached with the old settings. */
+    /** An existing pause was reached with the old settings, and proves nothing. */
     @Test
     void I4_shouldLiftAPauseThatStoodBefore() throws Exception {
         // Given

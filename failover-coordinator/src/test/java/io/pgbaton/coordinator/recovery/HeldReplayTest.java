@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Revocation and repointing of r3 while an operator has paused its replay. */
+/** Tests the revocation and repointing of r3 while an operator has paused its replay. */
 class HeldReplayTest {
 
     private static final String RESUME = "select pg_wal_replay_resume()";
@@ -39,7 +39,7 @@ class HeldReplayTest {
 
     @Test
     void I4_shouldNeitherCountNorResumeItWhileTheOthersAreEnough() {
-        // When: a successor does the same again
+        // When: the second call simulates a successor that repeats the revocation
         Set<String> first = revoke(1);
         Set<String> second = revoke(1);
 
@@ -105,7 +105,9 @@ class HeldReplayTest {
         }
     }
 
-    /** Of r2, which left timeline 1 at the fork. */
+    /**
+     * Returns the {@link Followers} of the new primary r2, which left timeline 1 at the given fork.
+     */
     private Followers followers(String fork) {
         dialer.instead(
                 s ->

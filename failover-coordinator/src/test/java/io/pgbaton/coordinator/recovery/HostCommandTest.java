@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes. */
+/** Tests {@link HostCommand} with real processes. */
 class HostCommandTest {
 
     private static final ClusterSpec.Node NODE =

@@ -32,7 +32,10 @@ class KeptRestoreCommandTest {
                 .contains("pgbaton.restore_command");
     }
 
-    /** The first decider died after the revocation, before anything of it was journaled. */
+    /**
+     * The first decider died after the revocation, before it wrote the {@code restore_command} to
+     * the journal.
+     */
     @Test
     void shouldGiveBackWhatAPredecessorHadTakenAway() throws Exception {
         // Given
@@ -49,7 +52,7 @@ class KeptRestoreCommandTest {
                 .doesNotContainKey("pgbaton.restore_command");
     }
 
-    /** It is of use again once the node is a standby. */
+    /** The command is needed again when the node becomes a standby. */
     @Test
     void shouldKeepThatOfTheCandidateForLater() {
         // Given
@@ -86,7 +89,7 @@ class KeptRestoreCommandTest {
         assertThat(fixture.r3.altered).noneMatch(sql -> sql.contains("restore_command"));
     }
 
-    /** By a decider that is gone right after it. */
+    /** Revokes r3 as a decider that dies immediately afterwards. */
     private void revoke() throws Exception {
         StepGuard none = step -> {};
         NodeAccess access =

@@ -12,7 +12,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
-/** I1: no step that could outlast the lease's margin. */
+/** Tests I1: a step is refused if it could run into the safety margin at the end of the lease. */
 class LeaseGuardTest {
 
     @Property
@@ -59,7 +59,7 @@ class LeaseGuardTest {
         return new LeaseGuard(new Held(Duration.ofMillis(left)), Duration.ofMillis(margin));
     }
 
-    /** A lease whose clock is held. */
+    /** A lease with a fixed remaining time. */
     private record Held(Duration remaining) implements Lease {
         @Override
         public long id() {

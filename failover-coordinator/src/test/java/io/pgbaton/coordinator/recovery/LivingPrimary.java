@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * r1 among {@link FakeNodes}: a primary that answers what a standstill asks. What it may fail to do
- * in time is a switch each.
+ * Adds r1 to {@link FakeNodes} as a running primary that responds to the statements of a
+ * standstill. Each way in which it can miss a deadline has a flag.
  */
 final class LivingPrimary implements NodeDialer {
 
@@ -31,10 +31,12 @@ final class LivingPrimary implements NodeDialer {
     volatile boolean clientsEnd = true;
     volatile boolean markerAcknowledged = true;
 
-    /** Where its log ends from its second reading on; null: nobody writes. */
+    /**
+     * The WAL end position that is reported from the second read on, or null if it does not change.
+     */
     volatile @Nullable String writesOnTo;
 
-    /** Whether a standby does what pg_promote asks. */
+    /** Whether pg_promote has any effect on a standby. */
     volatile boolean standbysPromote = true;
 
     LivingPrimary(FakeNodes nodes) {
@@ -64,7 +66,10 @@ final class LivingPrimary implements NodeDialer {
         return new Asked(nodes.connect(address, login, timeout));
     }
 
-    /** What only a standstill asks; the rest is for {@link FakeNodes}. */
+    /**
+     * Responds to the statements that only a standstill sends. Returns empty for all others, which
+     * {@link FakeNodes} handles.
+     */
     private Optional<Rows> answer(String sql) {
         if (!markerAcknowledged && sql.contains("and flush_lsn >=")) {
             return Optional.of(new Rows(List.of("application_name"), List.of()));

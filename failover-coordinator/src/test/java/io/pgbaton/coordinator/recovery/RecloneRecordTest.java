@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** I13, 6: who must be recloned stands on record until it is, also after a later seal. */
+/**
+ * Tests I13, 6: a node stays on the reclone list until it has been recloned, even after a later
+ * epoch is sealed.
+ */
 class RecloneRecordTest {
 
     private final RecoveryFixture fixture = new RecoveryFixture();
@@ -59,7 +62,10 @@ class RecloneRecordTest {
         assertThat(record(two).rule()).isEqualTo(rule);
     }
 
-    /** H5: a voter that has more is rebuilt before the seal; all the others still count. */
+    /**
+     * H5: a voter that has more WAL than the candidate is rebuilt before the seal; all other
+     * entries remain valid.
+     */
     @Test
     void shouldKeepWhoLeftTheLineOnRecordThroughTheSealAndUntilItFollows() {
         // Given
@@ -78,7 +84,10 @@ class RecloneRecordTest {
         assertThat(record(two).toReclone()).isEmpty();
     }
 
-    /** H2: what it acknowledges from now on is met by later recoveries. */
+    /**
+     * H2: later recoveries must cover the commits that the re-adopted primary acknowledges from now
+     * on.
+     */
     @Test
     void shouldCountTheRuleOfWhomTheRoleIsGivenBackTo() {
         // Given

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records each statement that a decider sends, just before its node sees it, with what the store
- * had then, and may answer in the node's place.
+ * A dialer that records each statement of a decider, together with the state of etcd, just before
+ * the node receives it. It can also respond instead of the node.
  */
 public final class RecordingDialer implements NodeDialer {
 
@@ -35,11 +35,12 @@ public final class RecordingDialer implements NodeDialer {
     }
 
     /**
-     * One statement; a connect is seen as the statement {@link #CONNECT}, a ping as {@link #PING}.
+     * A recorded statement. A connection attempt is recorded as {@link #CONNECT}, and a ping as
+     * {@link #PING}.
      *
-     * @param session which connection it was sent on, counted over all nodes
-     * @param journal what the store had when it was sent
-     * @param topology likewise
+     * @param session the number of its connection, counted across all nodes
+     * @param journal the journal in etcd when it was sent
+     * @param topology the topology in etcd when it was sent
      */
     public record Statement(
             String node,
@@ -56,7 +57,10 @@ public final class RecordingDialer implements NodeDialer {
             return this.node.equals(node) && sql.contains(part);
         }
 
-        /** Whether it changes anything on its node, the ending of other sessions left out. */
+        /**
+         * Returns whether the statement changes anything on its node, not counting the termination
+         * of other control sessions.
+         */
         public boolean changes() {
             return sql.startsWith("alter system")
                     || sql.startsWith("insert")
@@ -77,28 +81,30 @@ public final class RecordingDialer implements NodeDialer {
         }
     }
 
-    /** Answers in a node's place; null lets the statement through. */
+    /** Responds to a statement instead of the node, or returns null to pass it on. */
     @FunctionalInterface
     interface Answer {
         @Nullable Rows to(Statement statement) throws NodeException;
     }
 
-    /** From now on. */
+    /** Adds a responder for all later statements. */
     void instead(Answer answer) {
         answers.add(answer);
     }
 
-    /** Answers what has this part, on this node, with one value. */
+    /** Responds with a single value to this node's statements that contain the given text. */
     void answer(String node, String part, String value) {
         instead(s -> s.is(node, part) ? new Rows(List.of("value"), List.of(List.of(value))) : null);
     }
 
-    /** Nobody listens there any more. */
+    /** Makes all later connections to the node fail as refused. */
     public void refuse(String node) {
         fail(node, Statement.CONNECT, NodeException.Kind.REFUSED);
     }
 
-    /** The postmaster does not come to new connections, nor to its files. */
+    /**
+     * Simulates a postmaster that neither accepts new connections nor reloads its configuration.
+     */
     void stallPostmaster(String node) {
         fail(node, Statement.PING, NodeException.Kind.SILENT);
     }
@@ -117,7 +123,9 @@ public final class RecordingDialer implements NodeDialer {
         return seen;
     }
 
-    /** What was sent to a node, connects left out, in order. */
+    /**
+     * Returns the statements that were sent to a node, in order and without connection attempts.
+     */
     List<String> sentTo(String node) {
         return seen.stream()
                 .filter(s -> s.node().equals(node) && !s.sql().equals(Statement.CONNECT))

@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Three fake nodes r1 to r3 in epoch 1, r1 the primary and dead; a store; one decider. */
+/**
+ * Three fake nodes r1 to r3 in epoch 1, an in-memory etcd, and one decider. The primary r1 is dead.
+ */
 public final class RecoveryFixture {
 
     static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
@@ -51,7 +53,7 @@ public final class RecoveryFixture {
         this("");
     }
 
-    /** With more lines in the cluster file's spec. */
+    /** Creates the fixture, with additional lines in the cluster file's {@code spec}. */
     RecoveryFixture(String more) {
         spec = ClusterFiles.orders("r%d", "r%d.invalid", more);
         book = elected(store);
@@ -59,7 +61,9 @@ public final class RecoveryFixture {
         book.adopt(new Topology(Epoch.FIRST, "r1", rule, null, 1, NOW, "adopted"));
     }
 
-    /** The book of a decider that was elected just now; who decided before no longer does. */
+    /**
+     * Elects a new decider, which replaces the previous one, and returns its {@link JournalBook}.
+     */
     static JournalBook elected(MemoryStore store) {
         store.delete(Key.decider("orders"));
         long token = store.put(Key.decider("orders"), new Member("d1", "d1:8082", NOW)).revision();
@@ -70,12 +74,12 @@ public final class RecoveryFixture {
         return book;
     }
 
-    /** The recovery's surroundings, with these nodes. */
+    /** Returns a recovery context that uses this dialer. */
     public RecoveryContext context(NodeDialer dialer) {
         return context(dialer, step -> {});
     }
 
-    /** The recovery's surroundings, with these nodes and a lease that may be too short. */
+    /** Returns a recovery context that uses this dialer and this lease check. */
     RecoveryContext context(NodeDialer dialer, StepGuard guard) {
         return new RecoveryContext(
                 spec, dialer, guard, BRISK, told::add, Clock.fixed(NOW, ZoneOffset.UTC));

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The order of a whole failover from r1, which is dead, to r2: what comes before what. */
+/** Tests the order of the steps in a complete failover from the dead primary r1 to r2. */
 class RecoveryOrderTest {
 
     private static final String NAMES = "alter system set synchronous_standby_names = ";
@@ -87,7 +87,7 @@ class RecoveryOrderTest {
                 .containsEntry("synchronous_standby_names", StandbyNames.NONE.value());
     }
 
-    /** The insert returned; that proves nothing. */
+    /** That the marker's insert has returned does not prove that a standby has it. */
     @Test
     void I6_shouldNotSealAMarkerThatNobodyReportsFlushed() {
         // Given
@@ -128,7 +128,7 @@ class RecoveryOrderTest {
                         RecoveryPhase.REVOKING, RecoveryPhase.PROMOTING, RecoveryPhase.SEALING);
     }
 
-    /** What a statement does belongs to this phase. */
+    /** Returns the journal phase to which a statement's action belongs. */
     private static RecoveryPhase phaseOf(String sql) {
         if (sql.contains(PROMOTE)) {
             return RecoveryPhase.PROMOTING;
@@ -138,7 +138,10 @@ class RecoveryOrderTest {
                 : RecoveryPhase.REVOKING;
     }
 
-    /** Its predecessor may have sent the promotion: no other candidate in that epoch. */
+    /**
+     * The previous decider may have sent the promotion, so this epoch must not get another
+     * candidate.
+     */
     @Test
     void I10_shouldGoOnWithTheJournaledCandidateWhoeverIsFurtherNow() {
         // Given
@@ -192,7 +195,7 @@ class RecoveryOrderTest {
         }
     }
 
-    /** A newer decider was there between the look and the lock. */
+    /** A newer decider raised the promise between the first read of the promise and the lock. */
     @Test
     void I11_shouldLeaveANodeAloneThatPromisedMoreBeforeItWasLocked() {
         // Given
@@ -257,7 +260,10 @@ class RecoveryOrderTest {
                         "alter system set primary_slot_name = 'pgbaton_2_r3'", only("r3", FOLLOW));
     }
 
-    /** Killed in mid-promotion, it takes writes on the old timeline [T10]: no primary. */
+    /**
+     * A node that was killed in mid-promotion accepts writes on the old timeline [T10], and is not
+     * a valid primary.
+     */
     @Test
     void I13_shouldSendNobodyToANodeThatTakesWritesOnTheOldTimeline() {
         // Given
@@ -292,7 +298,7 @@ class RecoveryOrderTest {
                 .allMatch(s -> s.session() == sent.session());
     }
 
-    /** The one statement to a node that has this part. */
+    /** Returns the only statement to a node that contains the given text. */
     private String only(String node, String part) {
         List<String> found =
                 dialer.sentTo(node).stream().filter(sql -> sql.contains(part)).toList();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Where a failover from r1 must stop, and what it must leave behind then. */
+/** Tests when a failover from r1 must stop, and the state that it must then leave behind. */
 class RecoveryRefusalTest {
 
     private final RecoveryFixture fixture = new RecoveryFixture();
@@ -84,7 +84,10 @@ class RecoveryRefusalTest {
         assertThat(fixture.r2.standby).isTrue();
     }
 
-    /** What a voter may never come to do, each by a statement of its own. */
+    /**
+     * The steps of a revocation at which a voter can hang, each identified by a part of its
+     * statement.
+     */
     enum Hang {
         ANSWER("pgbaton.promised"),
         LOAD("current_setting('primary_conninfo') = ''"),
@@ -132,7 +135,9 @@ class RecoveryRefusalTest {
         assertThat(fixture.r2.standby && fixture.r3.standby).isTrue();
     }
 
-    /** A false alarm together with a lost voter [H1]: whoever was fenced is come back for. */
+    /**
+     * A false alarm coincides with a lost voter [H1]. The fenced primary must not be left behind.
+     */
     @Test
     void I14_shouldGiveTheRoleBackToAFencedPrimaryWhenTooFewCanBeRevoked() {
         // Given
@@ -196,7 +201,7 @@ class RecoveryRefusalTest {
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
     }
 
-    /** Does something when such a statement is sent, before it arrives. */
+    /** Runs an action when a matching statement is sent, before the node receives it. */
     private void atOnce(Predicate<Statement> when, Runnable action) {
         dialer.instead(
                 s -> {

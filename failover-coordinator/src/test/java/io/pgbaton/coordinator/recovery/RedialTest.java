@@ -43,7 +43,10 @@ class RedialTest {
         assertThat(fixture.r2.files).containsEntry("primary_conninfo", conninfo);
     }
 
-    /** Or each redial would have the standby revoked and sent to its own primary again. */
+    /**
+     * Otherwise each redial would cause the standby to be revoked, and repointed to the same
+     * primary.
+     */
     @Test
     void shouldLeaveAStandbyThatFollowsSo() throws NodeException {
         // Given
@@ -60,7 +63,7 @@ class RedialTest {
         }
     }
 
-    /** A revoked one stays so (I4). */
+    /** A revoked standby must stay revoked (I4). */
     @Test
     void shouldGiveNoUpstreamToOneThatHasNone() {
         // Given
@@ -98,7 +101,7 @@ class RedialTest {
         assertThat(fixture.r2.altered).isEmpty();
     }
 
-    /** I11: a node refuses a decider below its promise. */
+    /** I11: a node rejects a decider whose epoch and token are below its promise. */
     @Test
     void shouldBeRefusedByAHigherPromise() {
         // Given

@@ -2,7 +2,10 @@ package io.pgbaton.coordinator.recovery;
 
 import io.pgbaton.connect.node.Session;
 
-/** A session that somebody stands in front of: what is asked on it is left to say. */
+/**
+ * A base class for wrappers of a session. It delegates everything except queries, which subclasses
+ * implement.
+ */
 abstract class RelayedSession implements Session {
 
     final Session session;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** I2: whichever rule a commit may be acknowledged by, a recovery counts it. */
+/** Tests I2: every rule under which a commit may be acknowledged counts for a recovery. */
 class RuleOverlapTest {
 
     private static final String NAMES = "alter system set synchronous_standby_names";
@@ -54,7 +54,10 @@ class RuleOverlapTest {
         assertThat(fixture.book.topology().orElseThrow().rules()).containsExactly(rule(n));
     }
 
-    /** V6: a walsender that has not loaded the new names releases by the old ones. */
+    /**
+     * V6: a walsender that has not loaded the new {@code synchronous_standby_names} releases
+     * commits under the old value.
+     */
     @Test
     void I2_shouldCountTheOldRuleAsLongAsAWalsenderHasNotFlushedTheMarker() throws NodeException {
         // Given

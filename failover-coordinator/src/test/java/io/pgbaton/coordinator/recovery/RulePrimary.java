@@ -16,22 +16,25 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * r1 among {@link FakeNodes}: a primary whose rule is changed. What its walsenders report is a
- * switch.
+ * Adds r1 to {@link FakeNodes} as a primary whose quorum rule is changed. A flag controls what its
+ * walsenders report.
  */
 public final class RulePrimary implements NodeDialer {
 
     static final String NAME = "r1";
 
-    /** Each statement that a control session or a look sent, in order. */
+    /** All statements that were sent in any session, in order. */
     public final List<String> asked = new CopyOnWriteArrayList<>();
 
     public volatile boolean confirmed = true;
 
-    /** Whether a commit is seen waiting while nobody satisfies the names. */
+    /**
+     * Whether a commit is observed waiting while no standby satisfies {@code
+     * synchronous_standby_names}.
+     */
     volatile boolean waits = true;
 
-    /** Called when the names are altered. */
+    /** Called when {@code synchronous_standby_names} is changed. */
     public volatile Runnable onNames = () -> {};
 
     private static final Timing BRISK =
@@ -54,12 +57,12 @@ public final class RulePrimary implements NodeDialer {
         node.files.put("synchronous_standby_names", "ANY 1 (\"r2\", \"r3\")");
     }
 
-    /** What is tested, with this primary. */
+    /** Returns the {@link RuleChange} under test, connected to this primary. */
     public RuleChange change() {
         return change(this);
     }
 
-    /** What is tested, with the nodes that this dialer reaches. */
+    /** Returns the {@link RuleChange} under test, connected through this dialer. */
     public RuleChange change(NodeDialer dialer) {
         Promise promise = new Promise(Epoch.FIRST, fixture.book.token());
         return new RuleChange(

@@ -11,7 +11,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** To n = 0, recorded before it weakens, and back, once commits are proven to wait [T1]. */
+/**
+ * Tests the change to n = 0, which is recorded before it is applied, and the change back, which
+ * requires proof that commits wait [T1].
+ */
 class RuleWithoutVotersTest {
 
     private static final String NOBODY = "ANY 1 (\"pgbaton_none\")";
@@ -59,7 +62,7 @@ class RuleWithoutVotersTest {
         assertThat(primary.asked.stream().filter(sql -> sql.contains("emit_message"))).isNotEmpty();
     }
 
-    /** Its checkpointer has not raised the flag: commits return without any standby still. */
+    /** The checkpointer has not yet set its flag, so commits still return without any standby. */
     @Test
     void shouldStayWithoutWhereNoCommitIsSeenWaiting() throws NodeException {
         // Given
@@ -76,7 +79,7 @@ class RuleWithoutVotersTest {
         assertThat(primary.names()).isEmpty();
     }
 
-    /** Somebody has reset them by hand. */
+    /** An operator has reset {@code synchronous_standby_names} manually. */
     @Test
     void shouldProveItAsWellWhereNamesAreEmptyAgainstTheRule() throws NodeException {
         // Given

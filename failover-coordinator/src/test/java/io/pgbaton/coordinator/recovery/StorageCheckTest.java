@@ -8,7 +8,10 @@ import io.pgbaton.cluster.domain.SwitchoverReport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** r1, the primary, refuses connections; r2 and r3 answer. */
+/**
+ * Tests the check that each node can store a setting. The primary r1 refuses connections, and r2
+ * and r3 respond.
+ */
 class StorageCheckTest {
 
     private final RecoveryFixture fixture = new RecoveryFixture();
@@ -37,7 +40,7 @@ class StorageCheckTest {
         assertThat(room.objections().get("r2")).contains("permission denied");
     }
 
-    /** I12. */
+    /** I12: a promise never decreases. */
     @Test
     void shouldNotLowerAPromise() {
         // Given

@@ -18,10 +18,13 @@ import io.pgbaton.events.Event;
 import io.pgbaton.events.RecoveryAborted;
 import java.util.List;
 
-/** A {@link RecoveryFixture} whose r1 lives, with one pool, and somebody who asks to go to r2. */
+/**
+ * A {@link RecoveryFixture} with a running primary r1, one pool, and a request for a switchover to
+ * r2.
+ */
 final class SwitchoverFixture {
 
-    /** The epoch that the switchover begins. */
+    /** The epoch that the switchover starts. */
     static final Epoch NEXT = Epoch.FIRST.next();
 
     private static final String POOL =
@@ -47,7 +50,7 @@ final class SwitchoverFixture {
     final MemoryStore store = fixture.store;
     final DurabilityRule rule = fixture.rule;
 
-    /** Of whoever decides now. */
+    /** The {@link JournalBook} of the current decider. */
     JournalBook book = fixture.book;
 
     SwitchoverFixture() {
@@ -68,12 +71,14 @@ final class SwitchoverFixture {
         }
     }
 
-    /** The journal as a decider leaves it that was lost at once. */
+    /**
+     * Opens the journal as a decider leaves it that dies immediately after starting the switchover.
+     */
     Journal journal() {
         return Epochs.begin(book, request, report, "to r2", RecoveryFixture.NOW);
     }
 
-    /** By a decider that was elected meanwhile. */
+    /** Resumes the switchover with a newly elected decider. */
     Outcome resume() {
         book = RecoveryFixture.elected(store);
         return switchover().resume(book.open().orElseThrow());
@@ -110,7 +115,9 @@ final class SwitchoverFixture {
         return outcome instanceof Outcome.GivenUp(String why) ? why : "not given up: " + outcome;
     }
 
-    /** Never two that acknowledge: r1's fence stands before r2 is promoted, or r2 never is. */
+    /**
+     * Asserts that the switchover was rolled back: no standby was promoted, and r1 was re-adopted.
+     */
     void assertTakenBack() {
         assertThat(r2.standby && r3.standby).isTrue();
         assertThat(sealed().primary()).isEqualTo("r1");

@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** I10, I14: a switchover that lost its decider, its old primary, or its candidate. */
+/** Tests a switchover that loses its decider, its old primary or its candidate (I10, I14). */
 class SwitchoverResumeTest {
 
     private final SwitchoverFixture fixture = new SwitchoverFixture();
 
-    /** It may be fenced, and nobody else would come back for it (I14). */
+    /** The old primary may be fenced, so the recovery must not simply stop (I14). */
     @Test
     void shouldGoOnAsARecoveryWhenTheOldPrimaryIsLostInTheMiddle() {
         // Given
@@ -37,7 +37,10 @@ class SwitchoverResumeTest {
         assertThat(fixture.sealed().epoch()).isEqualTo(NEXT);
     }
 
-    /** Lost after the choice: what was chosen stays, whatever answers then. */
+    /**
+     * After the candidate was chosen, a failure does not roll the switchover back, even if the old
+     * primary responds.
+     */
     @Test
     void shouldNotTakeBackWhatWasChosen() {
         // Given
@@ -70,7 +73,7 @@ class SwitchoverResumeTest {
         fixture.assertTakenBack();
     }
 
-    /** An epoch in which the role is on its way back never promotes anybody else. */
+    /** Once a re-adoption has begun, no other node is promoted in that epoch. */
     @Test
     void shouldStayWithTheOldPrimaryThatWasUnfencedAndIsNotAcknowledged() {
         // Given
@@ -96,7 +99,10 @@ class SwitchoverResumeTest {
         fixture.assertTakenBack();
     }
 
-    /** It writes again before its standbys are revoked: what they got meanwhile is its log. */
+    /**
+     * The old primary accepts writes again before its standbys are revoked, so the WAL that they
+     * receive meanwhile is valid.
+     */
     @Test
     void shouldTakeStandbysAlongThatHaveMoreThanWasReadOfTheOldPrimary() {
         // Given
@@ -119,7 +125,10 @@ class SwitchoverResumeTest {
                                         .contains("host='r1."));
     }
 
-    /** What it will load at its next start may stand in its files already. */
+    /**
+     * The fence may already be in the old primary's configuration file, and would be loaded at its
+     * next start.
+     */
     @Test
     void shouldTakeTheOldPrimaryBackWhenItsDeciderWasLostWhilePreparing() {
         // Given
@@ -148,7 +157,10 @@ class SwitchoverResumeTest {
         assertThat(fixture.sealed().primary()).isIn("r2", "r3");
     }
 
-    /** It may serve on where the decider does not reach it, and nobody else has what it takes. */
+    /**
+     * With n = 0, the old primary may still serve clients while the decider cannot reach it, and
+     * only it has their commits.
+     */
     @Test
     void shouldWaitForAnOldPrimaryThatAcknowledgesAlone() {
         // Given

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** I9: what does not happen in time is taken back, and r1 serves again. */
+/**
+ * Tests I9: a switchover whose step misses its deadline is rolled back, and r1 is the primary
+ * again.
+ */
 class SwitchoverRollbackTest {
 
     private final SwitchoverFixture fixture = new SwitchoverFixture();
@@ -82,7 +85,7 @@ class SwitchoverRollbackTest {
         fixture.assertTakenBack();
     }
 
-    /** H6: what r1 had flushed is not in r2, whatever pg_stat_replication said before. */
+    /** H6: r2 lacks WAL that r1 had flushed, whatever pg_stat_replication reported earlier. */
     @Test
     void shouldRollBackWhenTheCandidateEndsBeforeTheOldPrimary() {
         // Given

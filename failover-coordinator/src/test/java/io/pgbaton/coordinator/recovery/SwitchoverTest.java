@@ -11,7 +11,7 @@ import io.pgbaton.cluster.store.PausedPool;
 import io.pgbaton.events.RecoveryCompleted;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a switchover from r1 to r2 before r1 is fenced, and when all goes well. */
+/** Tests a successful switchover from r1 to r2, and failures before r1 is fenced. */
 class SwitchoverTest {
 
     private final SwitchoverFixture fixture = new SwitchoverFixture();
@@ -51,7 +51,8 @@ class SwitchoverTest {
     }
 
     /**
-     * T12: a session that was idle at the last reload would read it when its next command comes.
+     * T12: a session that was idle during the last reload would load the setting with its next
+     * command.
      */
     @Test
     void shouldNotWriteThatItIsReadOnlyWhileThePoolsServe() {
@@ -65,7 +66,7 @@ class SwitchoverTest {
                 .noneMatch(statement -> statement.contains("read_only = 'on'"));
     }
 
-    /** Nobody waits for it. */
+    /** A long transaction is detected before the pools pause, so that no client has to wait. */
     @Test
     void shouldNotBeginWhenATransactionDoesNotEnd() {
         // Given

@@ -28,7 +28,10 @@ class TimingTest {
                                 Duration.ofSeconds(2)));
     }
 
-    /** Step, margin and a renewal (a sixth of the lease) must fit into the lease. */
+    /**
+     * A step, the margin and one renewal interval (a sixth of the TTL) must fit into the lease's
+     * TTL.
+     */
     @ParameterizedTest
     @CsvSource({"3000, 1000, 1500", "3000, 1700, 800", "1000, 1000, 800", "6000, 3000, 2000"})
     void shouldRefuseALeaseTooShortForAStep(long ttl, long margin, long step) {

@@ -56,7 +56,7 @@ class SideNodesTest {
         assertThat(nodes.keep(finished, SIDE, told(Step.REMOVED))).isEmpty();
     }
 
-    /** Its host may be gone for good. */
+    /** The node's host may be permanently lost. */
     @Test
     void shouldNameANodeThatNobodyCanRestartAndGoOn() {
         // Given
@@ -77,7 +77,7 @@ class SideNodesTest {
                         "the data of pg1-18 are there still, delete them on host1: no route to host1");
     }
 
-    /** A new side needs all of its nodes. */
+    /** The new version's servers cannot be set up without all of their nodes. */
     @Test
     void shouldTryAgainWhileTheNewSideIsMade() {
         // Given
@@ -114,7 +114,10 @@ class SideNodesTest {
         };
     }
 
-    /** The second node is always so far, and the first one has told nothing. */
+    /**
+     * Returns progress reports in which the second node has reached this step, and the first has
+     * reported nothing.
+     */
     private static Map<String, UpgradedNode> only(Step step) {
         return Map.of("pg2-18", node("pg2-18", step));
     }

@@ -44,7 +44,7 @@ class ArchiveGrantTest {
         assertThat(grant.due(topology)).isFalse();
     }
 
-    /** A recovery may have begun: its session is left alone. */
+    /** The lock may belong to a recovery, whose session must not be terminated. */
     @Test
     void shouldWaitWhileSomebodyElseHasTheLock() {
         // Given
@@ -101,7 +101,10 @@ class ArchiveGrantTest {
                 fixture.context.clock());
     }
 
-    /** Answers by a word of the question; keeps what would change something. */
+    /**
+     * A session that selects its response by a substring of the query, and records statements that
+     * would change something.
+     */
     private final class Primary extends FakeSession {
 
         @Override

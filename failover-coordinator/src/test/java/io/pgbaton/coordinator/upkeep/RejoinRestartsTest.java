@@ -114,7 +114,7 @@ class RejoinRestartsTest {
         assertThat(told.subList(1, told.size())).singleElement().isInstanceOf(AlertResolved.class);
     }
 
-    /** Two switchovers within a minute: the second old primary may be the first one. */
+    /** With two switchovers within a minute, the same node can be the old primary twice. */
     @Test
     void shouldNotLetOneThatWasBackWaitForItsNextRestart() throws IOException {
         // Given
@@ -132,7 +132,7 @@ class RejoinRestartsTest {
         await().untilAsserted(() -> assertThat(folder.resolve("pg1")).exists());
     }
 
-    /** H5: with two nodes nobody else could acknowledge the marker. */
+    /** H5: in a two-node cluster, no other node could acknowledge the marker. */
     @Test
     void shouldRestartAFencedPrimaryThatAPromotedCandidateWaitsFor() {
         // Given
@@ -153,7 +153,10 @@ class RejoinRestartsTest {
         assertThat(early).isFalse();
     }
 
-    /** Before the seal a copy is taken only where somebody says so: its data may be the last. */
+    /**
+     * Before the seal, a node is recloned only with explicit permission, because its data may be
+     * the last copy.
+     */
     @Test
     void shouldNameTheCommandThatDoesNotWaitForAWord() {
         // Given
@@ -173,7 +176,7 @@ class RejoinRestartsTest {
                                         .contains("--node pg1 --data FOLDER --reclone"));
     }
 
-    /** H5: it has more than the candidate, and its word is asked for. */
+    /** H5: the voter has more WAL than the candidate, and its acknowledgement is needed. */
     @Test
     void shouldRestartAVoterThatLeftTheLineOfAPromotedCandidate() {
         // Given
@@ -201,7 +204,10 @@ class RejoinRestartsTest {
         assertThat(unrecorded).isFalse();
     }
 
-    /** H7: it was given up, and the old primary cannot be sealed without it. */
+    /**
+     * H7: the candidate was abandoned, and the old primary's re-adoption cannot be sealed without
+     * it.
+     */
     @Test
     void shouldRestartACandidateThatWasKilledInMidPromotionAndStarted() {
         // Given
@@ -314,7 +320,7 @@ class RejoinRestartsTest {
                         clock));
     }
 
-    /** Epoch 4, pg2 the primary. */
+    /** Returns a topology of epoch 4 with pg2 as the primary. */
     private static Topology topology() {
         DurabilityRule rule =
                 new DurabilityRule(new Epoch(4), "pg2", new TreeSet<>(List.of("pg3")), 1);

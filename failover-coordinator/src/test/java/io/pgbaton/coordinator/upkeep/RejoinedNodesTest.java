@@ -90,7 +90,7 @@ class RejoinedNodesTest {
                                 new NodeRejoined.Lost(1, "0/3000148", "0/3000250", 264, 3)));
     }
 
-    /** Its predecessor may have died before it told. */
+    /** The previous decider may have died before it published the event. */
     @Test
     void shouldTellWhatANewDeciderFindsUntold() {
         // Given
@@ -121,7 +121,7 @@ class RejoinedNodesTest {
         assertThat(onRecord().told()).isFalse();
     }
 
-    /** I13, 6: only what is on the sealed line can follow through this epoch's slot. */
+    /** I13, 6: only a node on the sealed WAL history can stream through this epoch's slot. */
     @Test
     void shouldTakeOffTheRecordWhoFollowsAgain() {
         // Given
@@ -138,7 +138,7 @@ class RejoinedNodesTest {
         // When
         rejoinedNodes.healthy(book, topology, Set.of("pg3"));
 
-        // Then: the primary is on its own line.
+        // Then: the primary pg2 is removed from the list too, because it is on its own WAL history.
         assertThat(book.epochs())
                 .singleElement()
                 .satisfies(record -> assertThat(record.toReclone()).containsExactly("pg1"));

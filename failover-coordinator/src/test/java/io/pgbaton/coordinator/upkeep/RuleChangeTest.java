@@ -14,7 +14,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** The order of I2: recorded, applied, confirmed, in force. */
+/**
+ * Tests the order of a rule change (I2): the new rule is recorded, applied and confirmed, and only
+ * then becomes the current one.
+ */
 class RuleChangeTest {
 
     private final RecoveryFixture fixture = new RecoveryFixture();
@@ -56,7 +59,10 @@ class RuleChangeTest {
         assertThat(primary.names()).isEqualTo("ANY 1 (\"r2\")");
     }
 
-    /** The marker comes after a fresh connection saw the names, the proof after the marker [V6]. */
+    /**
+     * The marker is written after a new connection has seen the new setting, and the confirmation
+     * follows the marker [V6].
+     */
     @Test
     void shouldWriteTheMarkerOnceTheNamesWereSeenAndProveItAfterwards() throws NodeException {
         // When
@@ -105,7 +111,9 @@ class RuleChangeTest {
         assertThat(topology().rule()).isEqualTo(both);
     }
 
-    /** A walsender may release by the pending one until the other is confirmed. */
+    /**
+     * A walsender may release commits under the pending rule until the restored rule is confirmed.
+     */
     @Test
     void shouldCountTheRuleThatIsTakenBackUntilTheOtherIsConfirmed() throws NodeException {
         // Given

@@ -32,7 +32,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** No node answers here: what is to be seen is the change that is recorded first. */
+/**
+ * Tests which rule change is started. No node responds, so the tests check only the pending rule,
+ * which is recorded first.
+ */
 class RuleKeepingTest {
 
     private static final ClusterSpec FILE = ClusterFiles.orders("pg%d", "10.0.0.%d", "");
@@ -77,7 +80,7 @@ class RuleKeepingTest {
         assertThat(topology().pending()).isNull();
     }
 
-    /** Whether a voter acknowledges is known to the primary, not to the vantages. */
+    /** Only the primary knows whether a voter acknowledges commits; the vantages do not. */
     @Test
     void shouldNotDropOneThatOnlyTheVantagesMiss() {
         // Given
@@ -91,7 +94,10 @@ class RuleKeepingTest {
         assertThat(topology().pending()).isNull();
     }
 
-    /** The monitor's role may not read who streams: that makes nobody gone. */
+    /**
+     * The monitor role may not read the walsenders' state, which does not mean that a voter is
+     * gone.
+     */
     @Test
     void shouldDropNobodyWhileTheSendersMayNotBeRead() {
         // Given
@@ -133,7 +139,10 @@ class RuleKeepingTest {
         assertThat(topology().pending()).isNull();
     }
 
-    /** Its monitor says so: a recovery could not wait until it has replayed all. */
+    /**
+     * The health-monitor reports the delay. A recovery could not wait until such a standby has
+     * replayed all its WAL.
+     */
     @Test
     void shouldNotAddOneThatAppliesWithADelay() {
         // Given
