@@ -3,11 +3,11 @@ package io.pgbaton.events;
 import java.time.Instant;
 
 /**
- * A person should know.
+ * Published when an alert starts firing, because a condition needs an operator's attention.
  *
- * @param alert its stable name, unique together with the subject
+ * @param alert the alert's stable name, unique in combination with the subject
  * @param severity {@code info}, {@code warning} or {@code critical}
- * @param runbook the page that says what to do, relative to docs/
+ * @param runbook the page that describes what to do, relative to docs/
  */
 public record AlertOpened(
         String cluster,

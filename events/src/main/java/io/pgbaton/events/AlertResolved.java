@@ -2,7 +2,7 @@ package io.pgbaton.events;
 
 import java.time.Instant;
 
-/** What {@link AlertOpened} told is over. */
+/** Published when an alert that was announced by {@link AlertOpened} stops firing. */
 public record AlertResolved(String cluster, String subjectName, String alert, Instant at)
         implements Event {
     @Override

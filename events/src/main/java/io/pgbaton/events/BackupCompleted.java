@@ -3,10 +3,10 @@ package io.pgbaton.events;
 import java.time.Instant;
 
 /**
- * A backup is in the repository, with the log that it needs.
+ * Published when a backup, and the WAL needed to restore it, are in the repository.
  *
- * @param backup its label there
- * @param author who asked for it; {@code schedule}: it was due
+ * @param backup the backup's label in the repository
+ * @param author the user who requested the backup, or {@code schedule} for a scheduled one
  * @param bytes the size of the database
  */
 public record BackupCompleted(

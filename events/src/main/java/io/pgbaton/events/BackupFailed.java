@@ -3,10 +3,10 @@ package io.pgbaton.events;
 import java.time.Instant;
 
 /**
- * A backup was given up.
+ * Published when a backup has failed and will not be retried.
  *
- * @param author who asked for it; {@code schedule}: it was due
- * @param tries how often it was tried
+ * @param author the user who requested the backup, or {@code schedule} for a scheduled one
+ * @param tries the number of attempts
  */
 public record BackupFailed(String cluster, String author, int tries, String reason, Instant at)
         implements Event {

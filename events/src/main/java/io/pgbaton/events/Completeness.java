@@ -7,8 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what a decoded record lacks: components that are not {@code @Nullable} and yet null. So a
- * field that is added to a type later has to be {@code @Nullable}: older events do not have it.
+ * Checks that a decoded event has a value for every record component that is not {@code @Nullable}.
+ * A field that is added to an event type later must therefore be {@code @Nullable}, because older
+ * events lack it.
  */
 final class Completeness {
 
@@ -17,9 +18,9 @@ final class Completeness {
     private Completeness() {}
 
     /**
-     * Refuses a record with a hole in it, or in a record within it.
+     * Checks that no required component is null, in this record or in a nested one.
      *
-     * @throws MalformedEvent with the component's name
+     * @throws MalformedEvent with the name of the missing component
      */
     static void check(Object value) {
         for (RecordComponent component : references(value.getClass())) {

@@ -3,11 +3,13 @@ package io.pgbaton.events;
 import java.time.Instant;
 
 /**
- * A backup was restored beside the cluster, and opened.
+ * Published when a restore drill has succeeded: a backup was restored separately from the cluster,
+ * and the copy started.
  *
- * @param backup its label in the repository
- * @param lostMillis how much would have been lost, had the whole cluster gone when the drill began
- * @param tookMillis from the command to the first answer of the copy
+ * @param backup the backup's label in the repository
+ * @param lostMillis the data loss (RPO) if the whole cluster had been destroyed when the drill
+ *     started
+ * @param tookMillis the recovery time, from the start of the restore to the copy's first response
  */
 public record DrillCompleted(
         String cluster, String backup, long lostMillis, long tookMillis, Instant at)

@@ -2,7 +2,10 @@ package io.pgbaton.events;
 
 import java.time.Instant;
 
-/** The newest backup could not be restored, or the copy was not what it should be. */
+/**
+ * Published when a restore drill has failed: the latest backup could not be restored, or the
+ * restored copy failed verification.
+ */
 public record DrillFailed(String cluster, String reason, Instant at) implements Event {
     @Override
     public String subject() {

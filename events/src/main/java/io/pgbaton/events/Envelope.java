@@ -6,14 +6,14 @@ import java.util.UUID;
 /**
  * An event with its CloudEvents 1.0 attributes.
  *
- * @param id unique together with the source
+ * @param id the event's ID, unique in combination with the source
  * @param source {@code /pgbaton/<service>/<vantage or host>}
- * @param time when it happened
- * @param data what happened
+ * @param time when the event occurred
+ * @param data the event's payload
  */
 public record Envelope(String id, String source, Instant time, Event data) {
 
-    /** A new envelope with a random id. */
+    /** Creates an envelope with a random ID. */
     public static Envelope of(String source, Instant time, Event data) {
         return new Envelope(UUID.randomUUID().toString(), source, time, data);
     }

@@ -1,8 +1,8 @@
 package io.pgbaton.events;
 
 /**
- * Something that happened in one cluster. The CloudEvents {@code type} of each record is found in
- * {@link EventType}; adding a field is compatible, anything else is a new type.
+ * An event in one cluster. {@link EventType} gives the CloudEvents {@code type} of each record.
+ * Adding a field is a compatible change; any other change requires a new type.
  */
 public sealed interface Event
         permits NodeObserved,
@@ -28,9 +28,11 @@ public sealed interface Event
                 DrillCompleted,
                 DrillFailed {
 
-    /** The cluster's name; also the Kafka key. */
+    /** Returns the cluster's name, which is also the Kafka key. */
     String cluster();
 
-    /** What of the cluster it is about: a node's or pool's name, or the cluster's own. */
+    /**
+     * Returns the name of what the event is about, such as a node, a pool or the cluster itself.
+     */
     String subject();
 }

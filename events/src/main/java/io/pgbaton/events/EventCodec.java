@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * CloudEvents 1.0 over Kafka in binary mode: attributes as {@code ce_} headers, data as JSON.
+ * Encodes and decodes events as CloudEvents 1.0 in Kafka's binary mode: attributes as {@code ce_}
+ * headers, and data as JSON.
  *
  * <p>Source: CloudEvents Kafka protocol binding 1.0.2, section 3.2.
  */
@@ -39,12 +40,12 @@ public final class EventCodec {
 
     private EventCodec() {}
 
-    /** The mapper that events are written and read with. */
+    /** Returns the JSON mapper with which events are written and read. */
     public static ObjectMapper json() {
         return JSON;
     }
 
-    /** The headers of an event's Kafka record. */
+    /** Returns the headers of an event's Kafka record. */
     public static Map<String, String> headers(Envelope envelope) {
         EventType type = EventType.of(envelope.data());
         Map<String, String> headers = new LinkedHashMap<>();
@@ -59,7 +60,7 @@ public final class EventCodec {
         return headers;
     }
 
-    /** The value of an event's Kafka record. */
+    /** Returns the value of an event's Kafka record. */
     public static byte[] body(Envelope envelope) {
         try {
             return JSON.writeValueAsBytes(envelope.data());
@@ -69,10 +70,11 @@ public final class EventCodec {
     }
 
     /**
-     * Reads a Kafka record back.
+     * Decodes a Kafka record.
      *
-     * @return empty for a type that this version does not know
-     * @throws MalformedEvent when an attribute is missing or the data does not parse; says which
+     * @return the event; empty if this version does not know its type
+     * @throws MalformedEvent if an attribute is missing or the data cannot be parsed; the message
+     *     says which
      */
     public static Optional<Envelope> decode(Map<String, String> headers, byte[] body) {
         String name = required(headers, "ce_type");

@@ -2,7 +2,7 @@ package io.pgbaton.events;
 
 import java.util.Arrays;
 
-/** Each event's CloudEvents {@code type}, topic and schema file. */
+/** The event types, each with its CloudEvents {@code type}, Kafka topic and schema file. */
 public enum EventType {
     NODE_OBSERVED(NodeObserved.class, Topic.OBSERVATIONS, "io.pgbaton.node.observed"),
     POOL_OBSERVED(PoolObserved.class, Topic.OBSERVATIONS, "io.pgbaton.pool.observed"),
@@ -37,34 +37,35 @@ public enum EventType {
         this.type = type;
     }
 
-    /** The record that carries the data. */
+    /** Returns the record class that carries the event's data. */
     public Class<? extends Event> record() {
         return record;
     }
 
-    /** Where it is published. */
+    /** Returns the Kafka topic on which events of this type are published. */
     public Topic topic() {
         return topic;
     }
 
-    /** The CloudEvents {@code type} attribute. */
+    /** Returns the CloudEvents {@code type} attribute. */
     public String type() {
         return type;
     }
 
     /**
-     * The CloudEvents {@code dataschema} attribute: a versioned schema that ships in this module.
+     * Returns the CloudEvents {@code dataschema} attribute, which names a versioned schema that
+     * ships in this module.
      */
     public String dataschema() {
         return "urn:pgbaton:schema:" + type + ":1";
     }
 
-    /** The schema's resource path in this module's jar. */
+    /** Returns the schema's resource path in this module's jar. */
     public String schemaResource() {
         return "META-INF/pgbaton/schemas/" + type + ".v1.json";
     }
 
-    /** The type of an event. */
+    /** Returns the type of an event. */
     public static EventType of(Event event) {
         return Arrays.stream(values())
                 .filter(t -> t.record == event.getClass())

@@ -1,15 +1,18 @@
 package io.pgbaton.events;
 
-/** How a heartbeat ended: a small commit on the primary, as a client's would be. */
+/**
+ * The outcome of a heartbeat, a small commit that a health-monitor makes on the primary as a client
+ * would.
+ */
 public enum HeartbeatOutcome {
     /** The commit was acknowledged. */
     COMMITTED,
-    /** It was sent, and nothing came back in time. */
+    /** The heartbeat was sent, but no response arrived in time. */
     UNANSWERED,
-    /** SQLSTATE 25006: the server takes no writes. */
+    /** SQLSTATE 25006: the server is read-only. */
     READ_ONLY,
-    /** SQLSTATE 53100: the server has no room to write to. */
+    /** SQLSTATE 53100: the server's disk is full. */
     DISK_FULL,
-    /** Any other way; it says nothing about whether commits go through. */
+    /** Any other failure, which is no evidence of whether commits succeed. */
     FAILED
 }

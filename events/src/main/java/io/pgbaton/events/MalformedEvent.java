@@ -1,6 +1,6 @@
 package io.pgbaton.events;
 
-/** A Kafka record that is no event of ours; the message says what is wrong with it. */
+/** Thrown when a Kafka record is not a valid pgbaton event. The message describes the problem. */
 public final class MalformedEvent extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -4,26 +4,27 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one health-monitor saw of one node in one probe.
+ * The result of one probe of one node by one health-monitor. A <em>run</em> is a sequence of
+ * consecutive probes with the same outcome.
  *
- * @param vantage the place it was seen from
+ * @param vantage the health-monitor's location
  * @param node the node's name
  * @param at when the probe ended, by the monitor's wall clock
- * @param outcome how the probe ended
- * @param outcomeSince when the unbroken run of this outcome began, by the same clock
- * @param outcomeAgeMillis how long that run has lasted by the monitor's monotonic clock; 0 for the
- *     first probe of a run
- * @param outcomeCount how many probes in a row ended so, this one included
- * @param missingMillis for how long, by the same clock, each probe was refused or silent,
- *     whichever; 0 for the first of them; null when this one was neither
- * @param latencyMillis how long the probe took
- * @param detail the error's text, with its SQLSTATE where the server sent one
- * @param state what the node said of itself, when it answered
- * @param heartbeat how this vantage's own heartbeats on the node fare; null where it writes none
- * @param stalledMillis on a standby that answered: for how long, by the monitor's monotonic clock,
- *     neither a heartbeat of any vantage nor any WAL has come in; 0 when one did since the probe
- *     before
- * @param logins how this vantage's own new logins to the node fare; null where it tries none
+ * @param outcome the outcome of the probe
+ * @param outcomeSince when the current run began, by the same clock
+ * @param outcomeAgeMillis the duration of the current run, by the monitor's monotonic clock; 0 for
+ *     its first probe
+ * @param outcomeCount the number of probes in the current run, including this one
+ * @param missingMillis how long every probe has been either refused or silent, in any mix, by the
+ *     monotonic clock; 0 for the first such probe; null if this probe was neither
+ * @param latencyMillis the duration of the probe
+ * @param detail the error message, with the SQLSTATE if the server sent one
+ * @param state the state that the node reported; null if it did not respond
+ * @param heartbeat the outcome of this vantage's own heartbeats on the node; null if it writes none
+ * @param stalledMillis for a standby that responded, how long it has received neither WAL nor a
+ *     heartbeat from any vantage, by the monitor's monotonic clock; 0 if it received either since
+ *     the previous probe
+ * @param logins the outcome of this vantage's new test logins to the node; null if it attempts none
  */
 public record NodeObserved(
         String cluster,
@@ -43,7 +44,7 @@ public record NodeObserved(
         @Nullable Logins logins)
         implements Event {
 
-    /** A node to which no new login is tried. */
+    /** Creates an observation of a node on which new logins are not tested. */
     public NodeObserved(
             String cluster,
             String vantage,
@@ -77,7 +78,7 @@ public record NodeObserved(
                 null);
     }
 
-    /** A node on which no heartbeat is written, and which does not say what comes in. */
+    /** Creates an observation without heartbeat, stall or login information. */
     public NodeObserved(
             String cluster,
             String vantage,
@@ -108,7 +109,10 @@ public record NodeObserved(
                 null);
     }
 
-    /** This observation, with runs that began this long before the probe's end at the earliest. */
+    /**
+     * Returns a copy of this observation in which the current outcome, and the sequence of refused
+     * or silent probes, began at most the given time before the end of the probe.
+     */
     public NodeObserved withinLast(long millis) {
         return new NodeObserved(
                 cluster,
@@ -131,29 +135,29 @@ public record NodeObserved(
     }
 
     /**
-     * An unbroken run of new logins that ended alike. Whoever has a connection knows nothing of
-     * them.
+     * A sequence of consecutive new logins with the same outcome. Logins are tested separately,
+     * because an open connection does not show whether new ones succeed.
      *
-     * @param outcome how they ended; {@code ANSWERED}: with a session
-     * @param ageMillis from the end of the first of them to that of the newest, by the monitor's
-     *     monotonic clock
-     * @param detail why the newest one failed, with its SQLSTATE where the server sent one
+     * @param outcome the outcome of the logins; {@code ANSWERED} if a session was established
+     * @param ageMillis the time from the end of the first login to the end of the latest, by the
+     *     monitor's monotonic clock
+     * @param detail why the latest login failed, with the SQLSTATE if the server sent one
      */
     public record Logins(ProbeOutcome outcome, long ageMillis, @Nullable String detail) {}
 
     /**
-     * An unbroken run of heartbeats that ended alike.
+     * A sequence of consecutive heartbeats with the same outcome.
      *
-     * @param epoch the epoch that they were written in
-     * @param outcome how they ended
-     * @param ageMillis since the first of them was sent, by the monitor's monotonic clock
-     * @param detail why the newest of them was not committed; null when it was, or where the
-     *     monitor does not say
+     * @param epoch the epoch in which the heartbeats were written
+     * @param outcome the outcome of the heartbeats
+     * @param ageMillis the time since the first of them was sent, by the monitor's monotonic clock
+     * @param detail why the latest heartbeat was not committed; null if it was, or if the monitor
+     *     does not report a reason
      */
     public record Heartbeat(
             long epoch, HeartbeatOutcome outcome, long ageMillis, @Nullable String detail) {
 
-        /** Of a monitor that does not say why. */
+        /** Creates a heartbeat result without a failure reason. */
         public Heartbeat(long epoch, HeartbeatOutcome outcome, long ageMillis) {
             this(epoch, outcome, ageMillis, null);
         }

@@ -4,26 +4,26 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node follows the primary again.
+ * Published when a node replicates from the primary again.
  *
  * @param how {@code streaming}, {@code rewound} or {@code recloned}
- * @param lost the end of its old log that was cut off; null: not known
+ * @param lost the part of the node's old WAL that was discarded; null if unknown
  */
 public record NodeRejoined(
         String cluster, String node, long epoch, String how, Instant at, @Nullable Lost lost)
         implements Event {
 
     /**
-     * What nobody but this node had. LSNs are in PostgreSQL's text form, {@code X/Y}.
+     * The discarded WAL, which only this node had. LSNs are in PostgreSQL's text form, {@code X/Y}.
      *
-     * @param timeline the timeline that was left
-     * @param fromLsn where the primary's line left it
-     * @param toLsn where the node's log ended
-     * @param transactions commit records in between, those of heartbeats included
+     * @param timeline the old timeline that the WAL belongs to
+     * @param fromLsn the LSN at which the primary branched off that timeline
+     * @param toLsn the LSN at which the node's WAL ended
+     * @param transactions the number of commit records in between, including heartbeats
      */
     public record Lost(int timeline, String fromLsn, String toLsn, long bytes, long transactions) {}
 
-    /** Without anything known to be lost. */
+    /** Creates the event for a node that is not known to have lost any WAL. */
     public NodeRejoined(String cluster, String node, long epoch, String how, Instant at) {
         this(cluster, node, epoch, how, at, null);
     }

@@ -6,26 +6,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node said of itself in one probe. LSNs are in PostgreSQL's text form, {@code X/Y}.
+ * The state that a node reported in one probe. LSNs are in PostgreSQL's text form, {@code X/Y}.
  *
- * @param inRecovery whether it is a standby
- * @param timeline the timeline of its checkpoint, or of its receiver when one streams
+ * @param inRecovery whether the node is a standby
+ * @param timeline the timeline of its checkpoint, or of its WAL receiver while that is streaming
  * @param writeLsn a primary's current WAL position
- * @param receiveLsn what a standby received; null after its restart until it streams
- * @param replayLsn what a standby replayed
+ * @param receiveLsn the LSN that a standby has received; null after a restart until it streams
+ *     again
+ * @param replayLsn the LSN that a standby has replayed
  * @param replayPaused whether replay is paused
- * @param readOnly its loaded {@code default_transaction_read_only}
- * @param synchronousStandbyNames its loaded {@code synchronous_standby_names}
- * @param promised its promise as {@code pg_file_settings} has it
- * @param systemIdentifier the database system's identifier
+ * @param readOnly the loaded value of {@code default_transaction_read_only}
+ * @param synchronousStandbyNames the loaded value of {@code synchronous_standby_names}
+ * @param promised the node's promise, read from {@code pg_file_settings}
+ * @param systemIdentifier the database system identifier
  * @param serverVersion {@code server_version_num}
- * @param pendingRestart settings that wait for a restart
- * @param receiver its walreceiver, if one exists
- * @param senders its walsenders
- * @param heartbeats the newest heartbeat row of each vantage that this node has
- * @param lagSeconds on a standby: age of the newest heartbeat it replayed, by the monitor's clock
- * @param delayed whether it applies WAL with a delay on purpose ({@code recovery_min_apply_delay});
- *     null where the monitor does not say
+ * @param pendingRestart the changed settings that require a restart
+ * @param receiver the node's walreceiver, if it has one
+ * @param senders the node's walsenders
+ * @param heartbeats the time of the latest heartbeat from each vantage that this node has
+ * @param lagSeconds on a standby, the age of the latest replayed heartbeat, by the monitor's clock
+ * @param delayed whether the node is a delayed standby ({@code recovery_min_apply_delay}); null if
+ *     the monitor does not report this
  */
 public record NodeState(
         boolean inRecovery,
@@ -46,7 +47,7 @@ public record NodeState(
         @Nullable Double lagSeconds,
         @Nullable Boolean delayed) {
 
-    /** Of a monitor that does not say whether the node applies WAL with a delay. */
+    /** Creates a state that does not report whether the node is a delayed standby. */
     public NodeState(
             boolean inRecovery,
             int timeline,
@@ -84,16 +85,16 @@ public record NodeState(
                 null);
     }
 
-    /** Stands for a status that the monitor's role may not read. */
+    /** The placeholder for a status that the monitor's role has no privilege to read. */
     public static final String HIDDEN = "hidden";
 
     /**
      * A row of {@code pg_stat_wal_receiver}.
      *
      * @param status {@code starting}, {@code streaming}, {@code waiting}, ... or {@link #HIDDEN}
-     * @param senderHost where it streams from
-     * @param slot the replication slot it uses
-     * @param lastMessageAgeMillis age of the last message, by the node's own clock
+     * @param senderHost the host that the standby streams from
+     * @param slot the replication slot in use
+     * @param lastMessageAgeMillis the age of the last message, by the node's own clock
      */
     public record Receiver(
             String status,
@@ -105,8 +106,8 @@ public record NodeState(
     /**
      * A row of {@code pg_stat_replication}.
      *
-     * @param name its application_name, which is the standby's node name
-     * @param lagBytes what it has not flushed yet
+     * @param name the application_name, which is the standby's node name
+     * @param lagBytes the amount of WAL that the standby has not flushed yet
      */
     public record Sender(
             String name,

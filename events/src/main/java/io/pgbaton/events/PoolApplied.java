@@ -3,10 +3,10 @@ package io.pgbaton.events;
 import java.time.Instant;
 
 /**
- * A pool sends its clients to this epoch's primary; verified.
+ * Published when a pool has been verified to route its clients to this epoch's primary.
  *
  * @param target {@code host:port} of the primary
- * @param tookMillis from the first statement to the verification
+ * @param tookMillis the time from the first statement sent to the pool until the verification
  */
 public record PoolApplied(
         String cluster, String pool, long epoch, String target, double tookMillis, Instant at)

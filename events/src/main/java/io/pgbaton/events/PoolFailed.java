@@ -2,7 +2,7 @@ package io.pgbaton.events;
 
 import java.time.Instant;
 
-/** A pool could not be brought to this epoch; it is tried again. */
+/** Published when a pool could not be routed to this epoch's primary. The change is retried. */
 public record PoolFailed(String cluster, String pool, long epoch, String reason, Instant at)
         implements Event {
     @Override

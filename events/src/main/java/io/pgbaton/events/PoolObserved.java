@@ -6,20 +6,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one health-monitor saw of one connection pool.
+ * The result of one check of one connection pool by one health-monitor.
  *
- * @param reachable whether its admin console answered
- * @param paused databases of the spec that are paused
- * @param targets database to {@code host:port} that new server connections go to
- * @param serverAddresses addresses of the server connections that are open now
- * @param version what the pool calls itself
- * @param detail the error's text when it did not answer
- * @param remarks what of it is set so that pgbaton cannot lead it, or only by halves; null: nothing
- * @param logins how those fare who want a new connection through it to a server; null where that is
- *     not known
- * @param queryWaitMillis how long the pool lets a client queue before it disconnects it
- *     (PgBouncer's {@code query_wait_timeout}); 0: no limit; null: unknown
- * @param clients the application's roles that use the pool; null: unknown
+ * @param reachable whether the pool's admin console responded
+ * @param paused the cluster's databases that are paused in the pool
+ * @param targets the {@code host:port} to which new server connections go, by database
+ * @param serverAddresses the addresses of the currently open server connections
+ * @param version the version string that the pool reports
+ * @param detail the error message if the pool did not respond
+ * @param remarks problems in the pool's configuration that fully or partly prevent pgbaton from
+ *     managing it; null if there are none
+ * @param logins the outcome of new connections through the pool to a server; null if unknown
+ * @param queryWaitMillis how long the pool queues a client before disconnecting it (PgBouncer's
+ *     {@code query_wait_timeout}); 0 for no limit; null if unknown
+ * @param clients the application roles that use the pool; null if unknown
  */
 public record PoolObserved(
         String cluster,
@@ -38,7 +38,7 @@ public record PoolObserved(
         @Nullable List<Client> clients)
         implements Event {
 
-    /** Without the pool's limit on queueing, and without its clients. */
+    /** Creates an observation without the pool's queue timeout and client roles. */
     public PoolObserved(
             String cluster,
             String vantage,
@@ -69,7 +69,7 @@ public record PoolObserved(
                 null);
     }
 
-    /** Without a word about new connections. */
+    /** Creates an observation without information about new connections. */
     public PoolObserved(
             String cluster,
             String vantage,
@@ -97,7 +97,7 @@ public record PoolObserved(
                 null);
     }
 
-    /** Without remarks. */
+    /** Creates an observation without remarks. */
     public PoolObserved(
             String cluster,
             String vantage,
@@ -123,7 +123,7 @@ public record PoolObserved(
                 null);
     }
 
-    /** This observation, with other remarks. */
+    /** Returns a copy of this observation with the given remarks. */
     public PoolObserved with(List<String> others) {
         return new PoolObserved(
                 cluster,
@@ -142,7 +142,7 @@ public record PoolObserved(
                 clients);
     }
 
-    /** This observation, with how new connections through the pool fare. */
+    /** Returns a copy of this observation with the outcome of new connections through the pool. */
     public PoolObserved with(@Nullable Logins tried) {
         return new PoolObserved(
                 cluster,
@@ -162,22 +162,22 @@ public record PoolObserved(
     }
 
     /**
-     * An unbroken run of new connections that ended alike.
+     * A sequence of consecutive new connections through the pool with the same outcome.
      *
-     * @param outcome how they ended; {@code ANSWERED}: a server let them in
+     * @param outcome the outcome of the connections; {@code ANSWERED} if a server accepted them
      * @param ownOnly whether only the health-monitor's own role is known to be refused
-     * @param ageMillis for how long, by the monitor's monotonic clock
-     * @param detail why the newest one failed
+     * @param ageMillis how long this outcome has persisted, by the monitor's monotonic clock
+     * @param detail why the latest connection failed
      */
     public record Logins(
             ProbeOutcome outcome, boolean ownOnly, long ageMillis, @Nullable String detail) {}
 
     /**
-     * A role whose sessions the pool carries to one database.
+     * A role that connects to one database through the pool.
      *
-     * @param address the pool's own address in its latest server connection for them; null: none
-     *     was seen
-     * @param tls whether that connection was encrypted; null: none was seen
+     * @param address the pool's local address in its latest server connection for this role and
+     *     database; null if no such connection was seen
+     * @param tls whether that connection was encrypted; null if none was seen
      */
     public record Client(
             String database, String user, @Nullable String address, @Nullable Boolean tls) {}

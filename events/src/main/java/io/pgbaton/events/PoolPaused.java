@@ -3,7 +3,10 @@ package io.pgbaton.events;
 import java.time.Instant;
 import java.util.List;
 
-/** A pool queues its clients, because the primary is suspected or the write role moves. */
+/**
+ * Published when a pool starts queuing its clients, because the primary is suspected to have failed
+ * or a failover or switchover is in progress.
+ */
 public record PoolPaused(
         String cluster,
         String pool,

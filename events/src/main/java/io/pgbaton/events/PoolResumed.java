@@ -3,7 +3,7 @@ package io.pgbaton.events;
 import java.time.Instant;
 import java.util.List;
 
-/** A pool lets its clients go on without a change of target. */
+/** Published when a paused pool resumes serving its clients without a change of target. */
 public record PoolResumed(
         String cluster, String pool, List<String> databases, String reason, Instant at)
         implements Event {

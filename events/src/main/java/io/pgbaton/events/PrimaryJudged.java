@@ -4,14 +4,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The verdict about a primary changed.
+ * Published when the decider's verdict on the primary's health changes.
  *
- * @param verdict its name: healthy, suspected, unreachable-from, dead, silent, restarting, stuck,
- *     read-only, disk-full, no-logins, split-brain, zombie, inconclusive
- * @param at when the decider judged, by its wall clock
- * @param since when the first sign of it was seen
- * @param reason one sentence
- * @param evidence what each vantage and voter said, one line each
+ * @param verdict the verdict's name: healthy, suspected, unreachable-from, dead, silent,
+ *     restarting, stuck, read-only, disk-full, no-logins, split-brain, zombie, inconclusive
+ * @param at when the decider reached the verdict, by its wall clock
+ * @param since when the first symptom was observed
+ * @param reason a one-sentence explanation
+ * @param evidence what each vantage and voter reported, one line each
  */
 public record PrimaryJudged(
         String cluster,

@@ -1,15 +1,22 @@
 package io.pgbaton.events;
 
-/** How a probe of a node ended. Only {@link #REFUSED} is proof that no postmaster listens. */
+/**
+ * The outcome of a probe of a node. Only {@link #REFUSED} proves that no postmaster is listening.
+ */
 public enum ProbeOutcome {
-    /** An authenticated query was answered. */
+    /** An authenticated query succeeded. */
     ANSWERED,
-    /** A <em>new</em> connect was refused, or reset before authentication. */
+    /** A <em>new</em> connection was refused, or reset before authentication. */
     REFUSED,
-    /** The server answered SQLSTATE 57P03: starting up, shutting down or in crash recovery. */
+    /**
+     * The server returned SQLSTATE 57P03: it is starting up, shutting down or in crash recovery.
+     */
     RESTARTING,
-    /** Nothing came back in time. */
+    /** No response arrived in time. */
     SILENT,
-    /** The server answered with another error (authentication, too many connections): it lives. */
+    /**
+     * The server is running, but returned another error, such as an authentication failure or too
+     * many connections.
+     */
     REJECTED
 }

@@ -3,7 +3,8 @@ package io.pgbaton.events;
 import java.time.Instant;
 
 /**
- * A recovery ended without a new primary: abandoned, or the old primary re-adopted.
+ * Published when a failover or switchover ends without a new primary, because it was abandoned or
+ * the old primary was re-adopted.
  *
  * @param outcome {@code abandoned} or {@code re-adopted}
  */

@@ -4,11 +4,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recovery reached a phase (its journal entry is written).
+ * Published when a failover or switchover has reached a new phase and written it to the journal.
  *
- * @param phase the journal's phase, as architecture.md names them
- * @param candidate the node that is to take the write role, once it is chosen
- * @param detail what was seen, one sentence
+ * @param phase the journal's phase, as named in docs/failover.md
+ * @param candidate the node to be promoted; null until it is chosen
+ * @param detail what was observed, in one sentence
  */
 public record RecoveryAdvanced(
         String cluster,

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A recovery is sealed: the new primary's marker is acknowledged and recorded.
+ * Published when a failover or switchover is sealed: the new primary's marker is acknowledged and
+ * recorded.
  *
- * @param stepMillis how long each step took, in the order they ran
- * @param markedForRejoin nodes that must be rewound or recloned
+ * @param stepMillis the duration of each step, in the order in which the steps ran
+ * @param markedForRejoin the nodes that must be rewound or recloned
  */
 public record RecoveryCompleted(
         String cluster,

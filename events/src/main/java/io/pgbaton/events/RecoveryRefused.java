@@ -4,11 +4,12 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * No promotion: on doubt the cluster is left as it is.
+ * Published when the decider refuses to promote a standby. When in doubt, pgbaton leaves the
+ * cluster unchanged.
  *
- * @param veto the reason's stable name
- * @param reason one sentence
- * @param nodes node to what speaks against it
+ * @param veto the stable name of the reason
+ * @param reason a one-sentence explanation
+ * @param nodes the problem with each node, by node name
  */
 public record RecoveryRefused(
         String cluster,

@@ -3,11 +3,12 @@ package io.pgbaton.events;
 import java.time.Instant;
 
 /**
- * A decider owns a new epoch and begins to recover the cluster (or resumes one that was begun).
+ * Published when a decider starts a failover or switchover in a new epoch, or resumes one that
+ * another decider started.
  *
  * @param epoch the new epoch
- * @param oldPrimary the node that held the write role before
- * @param resumed whether another decider began it
+ * @param oldPrimary the previous primary
+ * @param resumed whether another decider started the recovery
  */
 public record RecoveryStarted(
         String cluster,

@@ -24,10 +24,10 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes equal values give equal JSON. {@code Map.of} and {@code Set.of} iterate in an order that
- * changes with each start of the JVM, so maps and sets without an order of their own are sorted.
- * Jackson's {@code ORDER_MAP_ENTRIES_BY_KEYS} would also sort those whose order has a meaning, such
- * as the steps of a recovery.
+ * Ensures that equal values serialize to identical JSON. {@code Map.of} and {@code Set.of} iterate
+ * in an order that changes with each start of the JVM, so maps and sets without a defined order are
+ * sorted. Jackson's {@code ORDER_MAP_ENTRIES_BY_KEYS} would also sort those whose order is
+ * meaningful, such as the steps of a recovery.
  */
 final class StableOrder extends Serializers.Base {
 
@@ -68,7 +68,10 @@ final class StableOrder extends Serializers.Base {
         return ORDERED.stream().anyMatch(ordered -> ordered.isAssignableFrom(type));
     }
 
-    /** The declared type of a field may have no order while its value has one. */
+    /**
+     * Serializes a map, and sorts it only if its runtime class has no defined order. A field
+     * declared as {@code Map} may still hold an ordered map.
+     */
     private static final class OfMaps extends JsonSerializer<Map<?, ?>> {
         @Override
         public void serialize(Map<?, ?> map, JsonGenerator out, SerializerProvider provider)

@@ -2,17 +2,26 @@ package io.pgbaton.events;
 
 /** The Kafka topics, each keyed by the cluster's name. */
 public enum Topic {
-    /** One record per node (or pool, or etcd member), probe round and vantage; short retention. */
+    /**
+     * The health-monitors' observations: one record per node or pool, probe round and vantage. The
+     * retention is short.
+     */
     OBSERVATIONS("pgbaton.observations"),
-    /** Every new topology; compacted, so the newest of each cluster is always there. */
+    /**
+     * Every new topology. The topic is compacted, so the latest topology of each cluster is always
+     * retained.
+     */
     TOPOLOGY("pgbaton.topology"),
-    /** Verdicts, recoveries with their phases, refusals, switchovers, rejoins, upgrades. */
+    /**
+     * Verdicts on the primary, failovers and switchovers with their phases, refusals, rejoins and
+     * upgrades.
+     */
     RECOVERY("pgbaton.recovery"),
-    /** What was done to connection pools: paused, resumed, applied, failed, drifted. */
+    /** Changes to connection pools: paused, resumed, applied, failed and drifted. */
     POOLS("pgbaton.pools"),
-    /** What a person should know, opened and resolved. */
+    /** Alerts that start or stop firing. */
     ALERTS("pgbaton.alerts"),
-    /** What became of backups, and of the drills that prove them. */
+    /** The results of backups, and of the restore drills that verify them. */
     BACKUPS("pgbaton.backups");
 
     private final String kafkaName;
@@ -21,7 +30,7 @@ public enum Topic {
         this.kafkaName = kafkaName;
     }
 
-    /** The topic's name in Kafka. */
+    /** Returns the topic's name in Kafka. */
     public String kafkaName() {
         return kafkaName;
     }

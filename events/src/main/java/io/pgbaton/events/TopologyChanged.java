@@ -4,16 +4,18 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A new topology is sealed: the cluster's truth in etcd changed to this.
+ * Published when a new topology is sealed. The event carries the cluster's new authoritative state
+ * in etcd.
  *
- * @param epoch the number that only rises with each primary
- * @param primary the node that takes writes
- * @param timeline PostgreSQL's timeline of that epoch
- * @param voters standbys whose acknowledgement counts
+ * @param epoch the epoch, a number that increases with each new primary
+ * @param primary the node that accepts writes
+ * @param timeline the PostgreSQL timeline of that epoch
+ * @param voters the standbys that can acknowledge commits
  * @param n how many of the voters must acknowledge a commit
- * @param degraded whether n is below what the spec asks for
- * @param since when it was sealed
- * @param why what led to it
+ * @param degraded whether n is below the cluster file's {@code synchronousStandbys}, or a declared
+ *     standby is not a voter
+ * @param since when the epoch was sealed
+ * @param why the reason for this topology
  */
 public record TopologyChanged(
         String cluster,

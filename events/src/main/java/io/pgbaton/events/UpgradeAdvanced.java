@@ -3,13 +3,14 @@ package io.pgbaton.events;
 import java.time.Instant;
 
 /**
- * The way of a cluster to another major version of PostgreSQL is a step further, or over.
+ * Published when a PostgreSQL major version upgrade makes progress or ends.
  *
- * @param from the major version that it began with
- * @param to the one that it is to have
- * @param serves the one that takes the writes now
- * @param state how far it is, as the order in the store names it
- * @param text the same in a clause for people, with what it waits for
+ * @param from the original major version
+ * @param to the target major version
+ * @param serves the major version that currently accepts writes
+ * @param state the upgrade's state, as named in the request in etcd
+ * @param text a short description of that state for operators, including what the upgrade is
+ *     waiting for
  */
 public record UpgradeAdvanced(
         String cluster, int from, int to, int serves, String state, String text, Instant at)

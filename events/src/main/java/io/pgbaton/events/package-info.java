@@ -1,9 +1,10 @@
 /**
- * The contract of pgbaton's services: what they tell each other and the world through Kafka.
+ * The events that pgbaton's services publish through Kafka, for each other and for external
+ * consumers.
  *
- * <p>Records only, no framework, Java 17, so that other programs can depend on it. The JSON Schemas
- * under {@code META-INF/pgbaton/schemas} and the AsyncAPI document are generated from these
- * records.
+ * <p>This module consists of plain records, uses no framework and targets Java 17, so that other
+ * programs can depend on it. The JSON Schemas under {@code META-INF/pgbaton/schemas} and the
+ * AsyncAPI document are generated from these records.
  */
 @NullMarked
 package io.pgbaton.events;

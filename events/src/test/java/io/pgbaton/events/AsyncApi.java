@@ -10,7 +10,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** The AsyncAPI 3.0 document: a channel a topic, a message an event type, both operations. */
+/**
+ * Generates the AsyncAPI 3.0 document, with one channel per topic, one message per event type, and
+ * a send and a receive operation for each channel.
+ */
 final class AsyncApi {
 
     static final YAMLMapper YAML =

@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One event of each type, every field set, from one failover of a cluster called orders. */
+/**
+ * Provides one example event of each type, with every field set, based on one failover of a cluster
+ * named orders.
+ */
 final class Examples {
 
     private static final Instant T0 = Instant.parse("2026-11-21T09:30:00.123456Z");

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Files of this module that are generated from its records and committed: compared in every build,
- * written anew with {@code -Dregenerate=true}.
+ * Checks the committed files that are generated from this module's records. Every build compares
+ * them with fresh output; {@code -Dregenerate=true} rewrites them.
  */
 final class GeneratedFiles {
 

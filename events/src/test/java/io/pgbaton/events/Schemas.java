@@ -14,7 +14,10 @@ import com.github.victools.jsonschema.module.jackson.JacksonModule;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON Schema of each event, from its record: what is not {@code @Nullable} is required. */
+/**
+ * Generates the JSON Schema of each event from its record. Every component that is not
+ * {@code @Nullable} is required.
+ */
 final class Schemas {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();

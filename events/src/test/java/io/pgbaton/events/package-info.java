@@ -1,4 +1,4 @@
-/** Holds the contract's documents to its records. */
+/** Tests that the published schemas and the AsyncAPI document match the event records. */
 @NullMarked
 package io.pgbaton.events;
 

@@ -19,9 +19,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has Quarkus take a certificate that was put in the place of the one before. It would do that by
- * itself, but also with a key that does not fit, as in the midst of a replacement, and then let
- * nobody in.
+ * Makes Quarkus reload the server certificate after its files have been replaced. Quarkus can do
+ * that itself, but it would also load a key that does not match, as happens in the middle of a
+ * replacement, and then accept no connections.
  */
 @ApplicationScoped
 class CertificateRenewal {

@@ -13,9 +13,9 @@ import java.util.Map;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
- * Looks at the files that {@code pgbaton.http} names before anything starts, so that what is wrong
- * with one is told in a line. Where there is a certificate, Quarkus is told to speak HTTPS at the
- * port that is HTTP's otherwise.
+ * Validates the files named under {@code pgbaton.http} before the service starts, so that a problem
+ * is reported in a single line. If a certificate is set, this class configures Quarkus to serve
+ * HTTPS on the port that otherwise serves HTTP.
  */
 public final class FilesAtStart implements ConfigSourceFactory {
 
@@ -23,7 +23,10 @@ public final class FilesAtStart implements ConfigSourceFactory {
     private static final String KEY = "pgbaton.http.tls.key";
     private static final String TOKEN = "pgbaton.http.token-file";
 
-    /** Below application.properties and all that a person sets. */
+    /**
+     * The priority of this configuration source: lower than application.properties and all user
+     * settings.
+     */
     private static final int ORDINAL = 200;
 
     @Override

@@ -12,17 +12,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks each request for the token, where one is set: as a bearer's, which programs show, or as a
- * password, which browsers ask a person for.
+ * Requires the token on HTTP requests, if one is configured. Programs send it as a bearer token.
+ * Browsers prompt for it and send it as the password of basic authentication.
  */
 @ApplicationScoped
 class TokenCheck {
 
-    /** What Kubernetes asks, which has no token: whether the process lives, and can be used. */
+    /** The health check paths that need no token, because Kubernetes probes do not send one. */
     private static final Set<String> OPEN =
             Set.of("/q/health/live", "/q/health/ready", "/q/health/started");
 
-    /** Before whatever answers. */
+    /** The filter's priority, which makes it run before any handler. */
     private static final int FIRST = 1_000;
 
     private static final String BEARER = "Bearer ";
@@ -50,7 +50,10 @@ class TokenCheck {
                                 + " user.\n");
     }
 
-    /** Whether a header has the token; how long that takes does not depend on what it has. */
+    /**
+     * Returns whether an Authorization header carries the token. The comparison takes constant
+     * time.
+     */
     static boolean shows(@Nullable String header, String token) {
         String shown = shown(header);
         return shown != null

@@ -1,4 +1,4 @@
-/** What all services' HTTP has in common: certificates, and the token that is asked for. */
+/** The HTTP security that all services share: TLS certificates and token authentication. */
 @NullMarked
 package io.pgbaton.http;
 

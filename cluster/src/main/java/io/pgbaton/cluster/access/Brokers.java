@@ -3,11 +3,11 @@ package io.pgbaton.cluster.access;
 import java.util.Map;
 
 /**
- * Where Kafka is, and how its clients get in.
+ * The addresses of the Kafka brokers and the client settings for connecting to them.
  *
- * @param bootstrap {@code host:port,...}
- * @param settings of Kafka's clients, by Kafka's names: TLS, SASL and what else they know; what
- *     pgbaton rests on is not changed by them
+ * @param bootstrap the bootstrap servers, as {@code host:port,...}
+ * @param settings Kafka client properties under Kafka's own names, such as those for TLS and SASL;
+ *     they cannot override the properties that pgbaton depends on
  */
 public record Brokers(String bootstrap, Map<String, Object> settings) {
 
@@ -17,7 +17,7 @@ public record Brokers(String bootstrap, Map<String, Object> settings) {
 
     @Override
     public String toString() {
-        // Never the settings: a password may be among them.
+        // Omit the settings, because they may contain a password.
         return bootstrap;
     }
 }

@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Where and as whom to log in, resolved as libpq does it: the given parameters first, then those of
- * the service, then the environment. {@code connect.node.TypedLogin} logs in with the result.
+ * PostgreSQL connection parameters, resolved in the same order as in libpq: explicit parameters
+ * first, then the service file, then the environment. {@code connect.node.TypedLogin} connects with
+ * the result.
  *
- * @param servers at least one; the host of each is the address to connect to: its {@code hostaddr},
- *     its name, or a socket directory
+ * @param servers one or more servers; the host of each is the address to connect to: its {@code
+ *     hostaddr}, its name, or a socket directory
  * @param hostNames the {@code host} of each server that also has a {@code hostaddr}
  * @param keywords the parameters that have a value
  * @param home the directory of the user's password file and certificates
@@ -35,9 +36,10 @@ public record ConnectionString(
     }
 
     /**
-     * Reads keywords, a URI, or only a list of hosts such as {@code db1,db2:5433}.
+     * Parses a keyword/value string, a URI, or a plain list of hosts such as {@code db1,db2:5433}.
      *
-     * @throws IllegalArgumentException with what is wrong and what to do, and never a password
+     * @throws IllegalArgumentException if the text is invalid; the message explains how to fix it
+     *     and never contains a password
      */
     public static ConnectionString parse(String text, Map<String, String> environment) {
         return of(
@@ -48,14 +50,17 @@ public record ConnectionString(
     }
 
     /**
-     * Completes the given parameters. An empty value selects the built-in default.
+     * Completes the given parameters from the service file and the environment. An empty {@code
+     * host}, {@code hostaddr} or {@code port} selects the built-in default; any other empty
+     * parameter is treated as not given.
      *
      * @throws IllegalArgumentException as {@link #parse} does
      */
     public static ConnectionString of(Map<String, String> given, Map<String, String> environment) {
         Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
         Map<String, String> keywords = LibpqKeywords.checked(given);
-        // An unset shell variable in a script must neither hide PGPASSWORD nor weaken PGSSLMODE.
+        // Ignore empty values: an unset shell variable in a script must neither hide PGPASSWORD nor
+        // weaken PGSSLMODE.
         keywords.entrySet()
                 .removeIf(entry -> entry.getValue().isEmpty() && !namesServer(entry.getKey()));
         String service = keywords.getOrDefault("service", environment.get("PGSERVICE"));
@@ -177,7 +182,10 @@ public record ConnectionString(
                         .formatted(number));
     }
 
-    /** A server, named by its host and a port other than the default, or by its socket. */
+    /**
+     * Returns the address of a server. Its name is the host, followed by the port if that is not
+     * the default, or the path of its Unix-domain socket.
+     */
     public static NodeAddress at(String host, int port) {
         if (UnixSockets.isDirectory(host)) {
             return new NodeAddress(UnixSockets.file(host, port).toString(), host, port);
@@ -186,7 +194,9 @@ public record ConnectionString(
                 port == USUAL_PORT ? host : ServerAddress.endpoint(host, port), host, port);
     }
 
-    /** The name of a server in certificates and in the password file. */
+    /**
+     * Returns the host name to use for a server in certificate checks and password file lookups.
+     */
     public String hostName(NodeAddress server) {
         return servers.stream()
                 .filter(
@@ -197,19 +207,22 @@ public record ConnectionString(
                 .orElse(server.host());
     }
 
-    /** The value of a parameter, from whichever source. */
+    /** Returns the value of a connection parameter, whichever source it came from. */
     public Optional<String> value(String keyword) {
         return Optional.ofNullable(keywords.get(keyword));
     }
 
-    /** With another value of a keyword that names no server. */
+    /**
+     * Returns a copy with one parameter set. The parameter must not be one that selects the
+     * servers.
+     */
     public ConnectionString with(String keyword, String value) {
         Map<String, String> changed = new HashMap<>(keywords);
         changed.put(keyword, value);
         return new ConnectionString(servers, hostNames, changed, home);
     }
 
-    /** Its servers alone: the rest may be secret. */
+    /** Returns only the server names, because the other parameters may be secret. */
     @Override
     public String toString() {
         return servers.stream().map(NodeAddress::node).collect(Collectors.joining(","));

@@ -6,20 +6,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client of etcd shows and trusts.
+ * The TLS files and credentials with which a client connects to etcd.
  *
- * @param tls for {@code https} endpoints
- * @param user null: nobody logs in
+ * @param tls the TLS files for {@code https} endpoints
+ * @param user the etcd user, or null to connect without password authentication
  */
 public record EtcdAccess(TlsFiles tls, @Nullable EtcdUser user) {
 
-    /** The system's authorities, and no login. */
+    /** Access without credentials, trusting the system's certificate authorities. */
     public static final EtcdAccess OPEN = new EtcdAccess(TlsFiles.NONE, null);
 
     /**
-     * As a service's settings have it.
+     * Returns the etcd access that a service's settings describe.
      *
-     * @throws IllegalArgumentException when one of two that belong together is missing
+     * @throws IllegalArgumentException if only one of certificate and key, or only one of user and
+     *     password file, is set
      */
     public static EtcdAccess of(EtcdSettings settings) {
         EtcdSettings.Tls tls = settings.tls();

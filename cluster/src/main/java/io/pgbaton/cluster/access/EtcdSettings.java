@@ -4,29 +4,35 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How a service gets into etcd: what stands below {@code pgbaton.etcd} in its settings, besides the
- * endpoints.
+ * A service's TLS and authentication settings for etcd: all settings under {@code pgbaton.etcd}
+ * except the endpoints.
  */
 public interface EtcdSettings {
 
-    /** For {@code https} endpoints. */
+    /** Returns the TLS settings for {@code https} endpoints. */
     Tls tls();
 
-    /** Who logs in, where etcd asks for a password. */
+    /** Returns the etcd user name, if etcd requires password authentication. */
     Optional<String> user();
 
-    /** The file with the password. */
+    /** Returns the file that contains the etcd user's password. */
     Optional<Path> passwordFile();
 
-    /** See {@link #tls}. PEM files; they may be replaced while the service runs. */
+    /**
+     * The PEM files for TLS connections to etcd; see {@link #tls}. They may be replaced while the
+     * service runs.
+     */
     interface Tls {
-        /** The certificates that sign the members'; the system's where this is not given. */
+        /**
+         * Returns the file with the CA certificates that verify the etcd members; empty to use the
+         * system trust store.
+         */
         Optional<Path> authority();
 
-        /** The service's own, where etcd asks for one. */
+        /** Returns the file with the service's client certificate, if etcd requires one. */
         Optional<Path> certificate();
 
-        /** The private key of {@link #certificate}. */
+        /** Returns the file with the private key of {@link #certificate}. */
         Optional<Path> key();
     }
 }

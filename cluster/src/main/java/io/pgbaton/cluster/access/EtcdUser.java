@@ -3,8 +3,9 @@ package io.pgbaton.cluster.access;
 import java.nio.file.Path;
 
 /**
- * Who logs in to etcd.
+ * The credentials of an etcd user.
  *
- * @param passwordFile read at each login, so that a rotated password is picked up
+ * @param passwordFile the password file; read at each login, so that a rotated password is picked
+ *     up
  */
 public record EtcdUser(String name, Path passwordFile) {}

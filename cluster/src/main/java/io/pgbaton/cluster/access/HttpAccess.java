@@ -5,17 +5,17 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client of pgbaton's services shows and trusts.
+ * The TLS files and token with which a client calls the HTTP endpoints of pgbaton's services.
  *
- * @param tls for those that speak HTTPS
- * @param tokenFile null: no token is shown
+ * @param tls the TLS files for services that use HTTPS
+ * @param tokenFile the file with the bearer token, or null to send none
  */
 public record HttpAccess(TlsFiles tls, @Nullable Path tokenFile) {
 
-    /** The system's authorities, and no token. */
+    /** Access without a token, trusting the system's certificate authorities. */
     public static final HttpAccess OPEN = new HttpAccess(TlsFiles.NONE, null);
 
-    /** As a service's settings have it. */
+    /** Returns the HTTP client access that a service's settings describe. */
     public static HttpAccess of(HttpSettings settings) {
         return new HttpAccess(
                 new TlsFiles(settings.tls().authority().orElse(null), null, null),

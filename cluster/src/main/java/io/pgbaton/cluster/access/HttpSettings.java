@@ -4,25 +4,35 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How pgbaton's services answer HTTP and ask each other: what stands below {@code pgbaton.http}.
+ * The settings under {@code pgbaton.http}, which secure both a service's own HTTP endpoints and its
+ * calls to other services.
  */
 public interface HttpSettings {
 
-    /** PEM files; they may be replaced while the service runs. */
+    /** Returns the PEM files for HTTPS. They may be replaced while the service runs. */
     Tls tls();
 
-    /** The file with the token that is asked for, and shown to other services. */
+    /**
+     * Returns the file with the token that this service requires from its clients and sends to
+     * other services.
+     */
     Optional<Path> tokenFile();
 
-    /** See {@link #tls}. */
+    /** The PEM files for HTTPS; see {@link #tls}. */
     interface Tls {
-        /** The service's own; with it its port speaks HTTPS. */
+        /**
+         * Returns the file with the service's server certificate. If it is set, the service's port
+         * uses HTTPS.
+         */
         Optional<Path> certificate();
 
-        /** The private key of {@link #certificate}. */
+        /** Returns the file with the private key of {@link #certificate}. */
         Optional<Path> key();
 
-        /** The certificates that sign other services'; the system's where this is not given. */
+        /**
+         * Returns the file with the CA certificates that verify other services; empty to use the
+         * system trust store.
+         */
         Optional<Path> authority();
     }
 }

@@ -11,8 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The two ways to write a connection string of libpq (PostgreSQL manual, "Connection Strings"),
- * read as keywords and values. No message has a value, which may be a password.
+ * Parses both forms of a libpq connection string, keyword/value and URI (PostgreSQL manual,
+ * "Connection Strings"), into keywords and values. Error messages never contain a value, because it
+ * may be a password.
  */
 public final class Keywords {
 
@@ -32,16 +33,16 @@ public final class Keywords {
     private Keywords() {}
 
     /**
-     * Of either form; of a keyword that is there twice the last value.
+     * Parses a connection string in either form. If a keyword is repeated, its last value wins.
      *
-     * @throws IllegalArgumentException when it is neither
+     * @throws IllegalArgumentException if the text is in neither form
      */
     public static Map<String, String> of(String text) {
         String stripped = text.strip();
         return stripped.matches("(?s)(jdbc:)?\\w+://.*") ? ofUri(stripped) : ofPairs(stripped);
     }
 
-    /** Whether a text is meant as one of the two forms, and not as a plain name. */
+    /** Returns whether a text looks like a connection string rather than a plain name. */
     public static boolean isConnectionString(String text) {
         return text.contains("=") || text.contains("://");
     }
@@ -96,7 +97,7 @@ public final class Keywords {
         return found;
     }
 
-    /** A plus stands for itself here. */
+    /** Decodes percent-encoding. Unlike in HTML forms, a plus sign is not turned into a space. */
     private static String decoded(String text) {
         if (text.matches("(?s).*%(?!\\p{XDigit}{2}).*")) {
             throw noUri();

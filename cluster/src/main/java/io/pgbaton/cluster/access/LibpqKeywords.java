@@ -6,11 +6,14 @@ import java.util.Set;
 
 /**
  * The connection parameters of libpq and their environment variables (PostgreSQL manual, "Parameter
- * Key Words" and "Environment Variables"). Each is applied, has no effect, or is refused.
+ * Key Words" and "Environment Variables"). pgbaton applies, ignores or rejects each of them.
  */
 final class LibpqKeywords {
 
-    /** The parameters that are applied, each with its variable; empty where it has none. */
+    /**
+     * The parameters that are applied, each mapped to its environment variable, or to an empty
+     * string if it has none.
+     */
     private static final Map<String, String> APPLIED =
             Map.ofEntries(
                     Map.entry("host", "PGHOST"),
@@ -41,7 +44,10 @@ final class LibpqKeywords {
                     Map.entry("ssl_min_protocol_version", "PGSSLMINPROTOCOLVERSION"),
                     Map.entry("ssl_max_protocol_version", "PGSSLMAXPROTOCOLVERSION"));
 
-    /** These change neither which server is reached nor how securely. */
+    /**
+     * Parameters that are accepted and ignored. They affect neither which server is reached nor the
+     * security of the connection.
+     */
     private static final Set<String> WITHOUT_EFFECT =
             Set.of(
                     "application_name",
@@ -63,8 +69,8 @@ final class LibpqKeywords {
     /**
      * A parameter of which only some values are supported.
      *
-     * @param variable empty where it has none
-     * @param supported a regular expression
+     * @param variable the parameter's environment variable; empty if it has none
+     * @param supported a regular expression that matches the supported values
      */
     private record Limited(String variable, String supported, String refusal) {}
 
@@ -89,7 +95,8 @@ final class LibpqKeywords {
     private LibpqKeywords() {}
 
     /**
-     * Translates the old spellings of {@code sslmode}, as libpq does.
+     * Validates the parameter names, and translates the legacy forms of {@code sslmode} as libpq
+     * does.
      *
      * @throws IllegalArgumentException for a parameter that is unknown or not supported
      */
@@ -112,7 +119,7 @@ final class LibpqKeywords {
     }
 
     /**
-     * Adds the values of the environment for the parameters that are not set yet.
+     * Sets the parameters that have no value yet from their environment variables.
      *
      * @throws IllegalArgumentException for a value that is not supported, whatever its source
      */

@@ -1,13 +1,13 @@
 package io.pgbaton.cluster.access;
 
 /**
- * Where a node listens.
+ * The address at which a PostgreSQL node listens.
  *
- * @param node the name in the spec
+ * @param node the node's name in the cluster file
  */
 public record NodeAddress(String node, String host, int port) {
 
-    /** Host and port as they are written together, or the path of a Unix-domain socket. */
+    /** Returns {@code host:port}, or the path of the Unix-domain socket. */
     public String endpoint() {
         return UnixSockets.isDirectory(host)
                 ? UnixSockets.file(host, port).toString()

@@ -12,21 +12,26 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A password as PostgreSQL stores it: {@code
+ * A password hash in the form that PostgreSQL stores: {@code
  * SCRAM-SHA-256$<iterations>:<salt>$<StoredKey>:<ServerKey>} (PostgreSQL, "pg_authid"; RFC 5802,
- * section 3). PgBouncer's user list takes the same text.
+ * section 3). PgBouncer's user list accepts the same text.
  */
 public record ScramSecret(String text) {
 
-    /** The fewest that clients take (RFC 7677, section 4), and what PostgreSQL does by itself. */
+    /**
+     * The lowest iteration count that clients accept (RFC 7677, section 4), which is also
+     * PostgreSQL's default.
+     */
     public static final int USUAL = 4096;
 
     private static final int KEY_BITS = 256;
     private static final int SALT_BYTES = 16;
 
     /**
-     * @param salted the same text gives the same salt
-     * @param iterations how dear each login is to the client
+     * Computes the SCRAM secret of a password.
+     *
+     * @param salted the text from which the salt is derived; the same text gives the same salt
+     * @param iterations the iteration count, which determines the client's CPU cost for each login
      */
     public static ScramSecret of(String password, String salted, int iterations) {
         try {
@@ -51,7 +56,10 @@ public record ScramSecret(String text) {
         }
     }
 
-    /** As PostgreSQL does it: what cannot be normalised is taken as it is (pg_saslprep). */
+    /**
+     * Normalizes a password with SASLprep. As in PostgreSQL (pg_saslprep), a password that cannot
+     * be normalized is used unchanged.
+     */
     private static char[] prepared(String password) {
         return StringPreparation.POSTGRESQL_PREPARATION.normalize(password.toCharArray());
     }
@@ -62,7 +70,7 @@ public record ScramSecret(String text) {
         return mac.doFinal(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** The secret itself, which is worth as much as the password to whoever may replay it. */
+    /** Returns the secret itself. Protect it like the password, because it can be replayed. */
     @Override
     public String toString() {
         return text;

@@ -10,15 +10,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a server listens, as people and other programs write it: {@code host}, {@code host:port} or
- * a URL. The names are those that hosts have: {@link URI} knows no host with a {@code _}, which
- * Docker Compose makes, and certificates are for names without the dot at the end.
+ * A server address given as {@code host}, {@code host:port} or a URL. Unlike {@link URI}, this
+ * class accepts host names with a {@code _}, which Docker Compose generates. It removes a trailing
+ * dot from a name, because certificates are issued for names without it.
  *
- * @param scheme in lower case; empty where none was written
- * @param login {@code user:password}, as the URL has it; null: none
- * @param host a name, or an address: IPv6 without brackets
- * @param port -1 where none was written
- * @param rest path and query; empty where none was written
+ * @param scheme the URL scheme in lower case; empty if none was given
+ * @param login {@code user:password} as written in the URL; null if none was given
+ * @param host a host name or IP address; IPv6 without brackets
+ * @param port the port; -1 if none was given
+ * @param rest the path and query; empty if none was given
  */
 public record ServerAddress(
         String scheme, @Nullable String login, String host, int port, String rest) {
@@ -38,10 +38,10 @@ public record ServerAddress(
     private static final int GREATEST_PORT = 65_535;
 
     /**
-     * Reads it.
+     * Parses a server address.
      *
-     * @throws IllegalArgumentException when it is none; its message does not have the text, which
-     *     may hold a password
+     * @throws IllegalArgumentException if the text is not a valid address; the message omits the
+     *     text, which may contain a password
      */
     public static ServerAddress parse(String text) {
         Matcher parts = ADDRESS.matcher(text.strip());
@@ -62,8 +62,7 @@ public record ServerAddress(
     }
 
     /**
-     * Reads the address of a server that speaks HTTP, or TLS with {@code https}; the former where
-     * no scheme is written.
+     * Parses the address of an HTTP or HTTPS server. The scheme defaults to {@code http}.
      *
      * @throws IllegalArgumentException as {@link #parse} does, and for any other scheme
      */
@@ -100,25 +99,25 @@ public record ServerAddress(
                 : ascii;
     }
 
-    /** Another path on this server. */
+    /** Returns the address of another path on the same server. */
     public ServerAddress at(String path) {
         return new ServerAddress(scheme, login, host, port, path);
     }
 
-    /** Whether a host is an address, so that nothing has to be resolved. */
+    /** Returns whether a host is written as a numeric IP address, which needs no DNS lookup. */
     public static boolean literal(String host) {
         return host.contains(":") || NUMERIC.matcher(host).matches();
     }
 
-    /** A host and a port as they are written together. */
+    /** Formats a host and a port as {@code host:port}, with brackets around an IPv6 address. */
     public static String endpoint(String host, int port) {
         return bracketed(host) + ":" + port;
     }
 
     /**
-     * For a client that takes a {@link URI}.
+     * Converts this address to a {@link URI}, for clients that require one.
      *
-     * @param reached the host, or its address where {@link URI} does not know such a name
+     * @param reached the host name, or its IP address if {@link URI} does not accept the name
      */
     public URI uri(String reached) {
         String port = this.port < 0 ? "" : ":" + this.port;
@@ -131,7 +130,7 @@ public record ServerAddress(
 
     @Override
     public String toString() {
-        // Neither login nor path: both may be secret.
+        // Omit the login and the path, because both may be secret.
         return (scheme.isEmpty() ? "" : scheme + "://")
                 + bracketed(host)
                 + (port < 0 ? "" : ":" + port);

@@ -13,12 +13,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * libpq's connection service file (PostgreSQL manual, "The Connection Service File"; fe-connect.c,
- * parseServiceInfo). No message contains a line of the file, which may hold a password.
+ * Reads libpq's connection service file (PostgreSQL manual, "The Connection Service File";
+ * fe-connect.c, parseServiceInfo). Error messages never quote a line of the file, because it may
+ * contain a password.
  */
 final class ServiceFile {
 
-    /** What {@code pg_config --sysconfdir} is on Debian, with the PGDG RPMs, and elsewhere. */
+    /**
+     * The values of {@code pg_config --sysconfdir} on Debian, with the PGDG RPMs, and on other
+     * systems.
+     */
     private static final List<String> SYSTEM_DIRECTORIES =
             List.of("/etc/postgresql-common", "/etc/sysconfig/pgsql", "/etc/postgresql", "/etc");
 
@@ -27,9 +31,11 @@ final class ServiceFile {
     /**
      * Returns the parameters of a service, from the first file that defines it.
      *
-     * @param userFile empty: {@code ~/.pg_service.conf}
-     * @param systemDirectory empty: the directories that distributions use
-     * @throws IllegalArgumentException if no file defines it, or its definition cannot be used
+     * @param userFile the per-user service file; empty for {@code ~/.pg_service.conf}
+     * @param systemDirectory the directory of the system-wide service file; empty to search the
+     *     directories that distributions use
+     * @throws IllegalArgumentException if no file defines the service, or its definition cannot be
+     *     used
      */
     static Map<String, String> read(
             String service, String userFile, String systemDirectory, Path home) {

@@ -5,13 +5,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** PostgreSQL's Unix-domain sockets. As in libpq, a host that begins with / is their directory. */
+/**
+ * Locates PostgreSQL's Unix-domain sockets. As in libpq, a host that begins with / is a socket
+ * directory.
+ */
 public final class UnixSockets {
 
     private static final String PACKAGED = "/var/run/postgresql";
     private static final String BUILT_FROM_SOURCE = "/tmp";
 
-    /** libpq has one of these compiled in. */
+    /** The usual default socket directories. Each build of libpq has one of them compiled in. */
     private static final List<String> DEFAULTS =
             List.of(PACKAGED, "/run/postgresql", BUILT_FROM_SOURCE);
 
@@ -21,18 +24,22 @@ public final class UnixSockets {
         return host.startsWith("/");
     }
 
-    /** Whether the password file calls this host {@code localhost}. */
+    /**
+     * Returns whether a host is a default socket directory, which the password file matches as
+     * {@code localhost}.
+     */
     public static boolean isDefault(String host) {
         return DEFAULTS.contains(host);
     }
 
-    /** The socket of the server with this port. */
+    /** Returns the path of the socket file for a port. */
     public static Path file(String directory, int port) {
         return Path.of(directory, ".s.PGSQL." + port);
     }
 
     /**
-     * The first default directory that has a socket for this port, or else that of the packages.
+     * Returns the first default directory that contains a socket for this port, or else the
+     * directory that PostgreSQL's packages use.
      */
     static String defaultDirectory(int port) {
         return DEFAULTS.stream()
@@ -45,7 +52,10 @@ public final class UnixSockets {
                 .orElse(PACKAGED);
     }
 
-    /** Any local user can create a socket in /tmp, and ask the client for its password. */
+    /**
+     * Returns whether a socket belongs to postgres or to the current user. Any local user could
+     * create a socket in /tmp and ask the client for its password.
+     */
     private static boolean hasTrustedOwner(Path socket) {
         try {
             return List.of("postgres", System.getProperty("user.name"))

@@ -1,4 +1,7 @@
-/** How clients get into etcd and Kafka: what settings and options say of it, as values. */
+/**
+ * Addresses, credentials and TLS settings for connecting to etcd, Kafka, PostgreSQL and pgbaton's
+ * services, as value types.
+ */
 @NullMarked
 package io.pgbaton.cluster.access;
 

@@ -5,17 +5,17 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest backup, or drill, that was due or that somebody asked for, and what became of it. A
- * person writes it as {@link State#ASKED}; everything else is the scheduler's.
+ * The latest scheduled or manually requested backup or restore drill, and its result. An operator
+ * writes it in state {@link State#ASKED}; the backup-scheduler makes all other changes.
  *
- * @param author who asked; {@link #SCHEDULE} where it was due
- * @param asked when it was written; for one by schedule the due time
- * @param tries how often it was begun
- * @param began when the last try began
- * @param ended when it was over, or the last try of one that waits for another
- * @param answer what it does, what came of it, or why it failed
- * @param proof what a drill has shown
- * @param incremental whether a backup may have only what is new since the last one
+ * @param author the user who requested the run, or {@link #SCHEDULE} for a scheduled run
+ * @param asked when the request was written; for a scheduled run, its due time
+ * @param tries the number of attempts started
+ * @param began when the last attempt started
+ * @param ended when the run ended, or when the last attempt ended if a retry is pending
+ * @param answer the current activity, the result, or the reason for the failure
+ * @param proof the result of a restore drill
+ * @param incremental whether the backup may be incremental
  */
 public record BackupRun(
         String id,
@@ -30,36 +30,36 @@ public record BackupRun(
         boolean incremental)
         implements Order {
 
-    /** The author of what was due. */
+    /** The author recorded for scheduled runs. */
     public static final String SCHEDULE = "schedule";
 
-    /** How far it is. */
+    /** The state of a backup or restore drill. */
     public enum State {
-        /** Waits for a scheduler. */
+        /** The run is waiting for a backup-scheduler. */
         ASKED,
         RUNNING,
         DONE,
         FAILED,
-        /** Taken back before it began. */
+        /** The run was canceled before it started. */
         CANCELLED
     }
 
     /**
-     * What a drill has shown.
+     * The result of a successful restore drill.
      *
-     * @param backup the label of the one that was restored
-     * @param newest the newest heartbeat in the copy; null: it has none
-     * @param lost how much would have been lost, had the cluster gone when the drill began
-     * @param took from the command to the first write
+     * @param backup the label of the restored backup
+     * @param newest the time of the latest heartbeat in the restored copy; null if it has none
+     * @param lost the data loss (RPO) if the cluster had been destroyed when the drill started
+     * @param took the recovery time, from the start of the restore to the first write
      */
     public record Proof(String backup, @Nullable Instant newest, Duration lost, Duration took) {}
 
-    /** A new one: a drill, or a full backup. */
+    /** Creates a request for a restore drill or a full backup. */
     public static BackupRun ask(String id, String author, Instant asked) {
         return ask(id, author, asked, false);
     }
 
-    /** A new one. */
+    /** Creates a request for a restore drill or a backup, which may be incremental. */
     public static BackupRun ask(String id, String author, Instant asked, boolean incremental) {
         return new BackupRun(
                 id, author, asked, State.ASKED, 0, null, null, null, null, incremental);
@@ -80,24 +80,27 @@ public record BackupRun(
         return state != State.ASKED && state != State.RUNNING;
     }
 
-    /** Whether nobody waits for it at a terminal. */
+    /**
+     * Returns whether the schedule started this run, so that no user is waiting for it at a
+     * terminal.
+     */
     public boolean scheduled() {
         return author.equals(SCHEDULE);
     }
 
-    /** This run as its next try begins. */
+    /** Returns a copy of this run at the start of its next attempt. */
     public BackupRun begun(Instant at) {
         return new BackupRun(
                 id, author, asked, State.RUNNING, tries + 1, at, null, "begins", null, incremental);
     }
 
-    /** This run, with what it does now. */
+    /** Returns a copy of this run with a new description of its current activity. */
     public BackupRun at(String doing) {
         return new BackupRun(
                 id, author, asked, state, tries, began, ended, doing, proof, incremental);
     }
 
-    /** This run after a try that failed: it is to be begun once more. */
+    /** Returns a copy of this run that is waiting for a retry after a failed attempt. */
     public BackupRun again(Instant at, String why) {
         return new BackupRun(
                 id, author, asked, State.ASKED, tries, began, at, why, null, incremental);
@@ -108,7 +111,7 @@ public record BackupRun(
                 id, author, asked, State.DONE, tries, began, at, result, shown, incremental);
     }
 
-    /** This run, given up: it is not begun again. */
+    /** Returns a copy of this run that has failed permanently and will not be retried. */
     public BackupRun failed(Instant at, String why) {
         return new BackupRun(
                 id, author, asked, State.FAILED, tries, began, at, why, null, incremental);

@@ -3,15 +3,15 @@ package io.pgbaton.cluster.domain;
 import java.time.Instant;
 
 /**
- * A time whose commits the cluster has given up for older data. They are still in the repository,
- * on the timeline of then.
+ * A period whose commits were discarded by an in-place restore (PITR). They remain in the backup
+ * repository, on the timeline that the cluster had during that period.
  *
- * @param after the moment that the cluster went back to
- * @param until when it went on from there
+ * @param after the recovery target time of the restore
+ * @param until when the cluster resumed service with the restored data
  */
 public record Detour(int timeline, Instant after, Instant until) {
 
-    /** Whether a moment is in it. */
+    /** Returns whether a point in time lies in this period. */
     boolean has(Instant moment) {
         return moment.isAfter(after) && !moment.isAfter(until);
     }

@@ -6,19 +6,23 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Who must acknowledge a commit: {@code ANY n} of the voters, on this primary in this epoch.
+ * The quorum rule of one primary in one epoch: {@code ANY n} of the voters must acknowledge each
+ * commit.
  *
- * <p>The arithmetic of I2 and I3: a set of {@code n} voters can acknowledge; a recovery that
- * revoked {@code N - n + 1} of them meets every such set and leaves too few to acknowledge again; a
- * majority besides makes any two recoveries meet.
+ * <p>This class implements the arithmetic of I2 and I3. Any {@code n} of the {@code N} voters can
+ * acknowledge a commit. A recovery that has revoked {@code N - n + 1} voters overlaps every such
+ * set and leaves too few to acknowledge another commit. Requiring a majority as well ensures that
+ * any two recoveries overlap.
  *
- * <p>With {@code n = 0} the primary acknowledges alone: no revocation proves anything, and what a
- * recovery asks for is the majority only. Whoever begins one answers for what it may lose.
+ * <p>With {@code n = 0}, replication is asynchronous and the primary acknowledges commits by
+ * itself. Revoking voters then proves nothing, and a recovery requires only the majority. The
+ * caller that starts such a recovery is responsible for the possible data loss.
  *
  * @param epoch the epoch that the rule belongs to
- * @param primary the node whose {@code synchronous_standby_names} it is
- * @param voters the standbys that are named; not empty, without the primary
- * @param n how many must acknowledge, up to the number of voters; 0: none, commits do not wait
+ * @param primary the node whose {@code synchronous_standby_names} the rule describes
+ * @param voters the standbys listed in the rule; not empty, and without the primary
+ * @param n how many voters must acknowledge a commit, at most the number of voters; 0 if commits do
+ *     not wait
  */
 public record DurabilityRule(Epoch epoch, String primary, SortedSet<String> voters, int n) {
 
@@ -36,36 +40,42 @@ public record DurabilityRule(Epoch epoch, String primary, SortedSet<String> vote
         }
     }
 
-    /** How many voters a recovery must have revoked: max(N - n + 1, N/2 + 1) (I3). */
+    /**
+     * Returns how many voters a recovery must revoke: max(N - n + 1, N/2 + 1), or only the majority
+     * if n = 0 (I3).
+     */
     public int revocationsNeeded() {
         int majority = voters.size() / 2 + 1;
         return synchronous() ? Math.max(voters.size() - n + 1, majority) : majority;
     }
 
-    /** Whether a commit waits for anybody at all. */
+    /** Returns whether commits wait for at least one standby. */
     public boolean synchronous() {
         return n > 0;
     }
 
-    /** Whether this many revoked nodes are enough of this rule's voters (I3). */
+    /**
+     * Returns whether the revoked nodes include enough of this rule's voters to allow a promotion
+     * (I3).
+     */
     public boolean revokedBy(Collection<String> revoked) {
         return voters.stream().filter(revoked::contains).count() >= revocationsNeeded();
     }
 
     /**
-     * Whether the voters that are left, these being cut off, are too few to acknowledge; with n =
-     * 0, whether none is left to hear the primary.
+     * Returns whether too few voters remain to acknowledge a commit when the given ones are cut off
+     * from the primary. With n = 0, returns whether all voters are cut off.
      */
     public boolean starvedBy(Collection<String> cutOff) {
         return voters.stream().filter(v -> !cutOff.contains(v)).count() < Math.max(1, n);
     }
 
-    /** Whether enough of these nodes are voters to acknowledge a commit. */
+    /** Returns whether the given nodes include enough voters to acknowledge a commit. */
     public boolean acknowledgedBy(Collection<String> flushed) {
         return voters.stream().filter(flushed::contains).count() >= n;
     }
 
-    /** The value of {@code synchronous_standby_names} that enforces it. */
+    /** Returns the value of {@code synchronous_standby_names} that enforces this quorum rule. */
     public StandbyNames names() {
         return synchronous() ? StandbyNames.any(n, voters) : StandbyNames.EMPTY;
     }

@@ -4,15 +4,15 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * The number that only rises: at most one candidate and one primary each. Cluster adoption seals
- * epoch 1; 0 stands for "none yet".
+ * A number that identifies one primary's term and never decreases. Each epoch has at most one
+ * candidate and one primary. Adopting a cluster seals epoch 1; 0 means that there is no epoch yet.
  */
 public record Epoch(long number) implements Comparable<Epoch> {
 
-    /** No epoch was sealed yet. */
+    /** The value used before any epoch has been sealed. */
     public static final Epoch NONE = new Epoch(0);
 
-    /** The epoch that adoption seals. */
+    /** The epoch that is sealed when pgbaton adopts a cluster. */
     public static final Epoch FIRST = new Epoch(1);
 
     @JsonCreator

@@ -9,14 +9,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An epoch that was begun, and how it ended; it stays on record.
+ * The permanent record of an epoch that was started, and of how it ended.
  *
- * @param rule its candidate's rule, once one was chosen: counts for I3 until the epoch is sealed or
- *     a later one is
- * @param journal the journal as it ended
- * @param toReclone of an abandoned epoch, the candidate whose promotion may have been sent, and
- *     whoever may have followed it; of any other, who was found to have left its line. They may
- *     only ever be recloned, and stand here until they are (I13)
+ * @param rule the candidate's quorum rule, once a candidate was chosen; it counts for I3 until this
+ *     epoch or a later one is sealed
+ * @param journal the final state of the epoch's journal
+ * @param toReclone the nodes that can rejoin only by a reclone, listed until they have been
+ *     recloned (I13). For an abandoned epoch, these are the candidate if its promotion may have
+ *     been sent, and every node that may have replicated from it. For any other epoch, they are the
+ *     nodes that were found to have diverged from its timeline history
  */
 public record EpochRecord(
         Epoch epoch,
@@ -25,14 +26,14 @@ public record EpochRecord(
         @Nullable Journal journal,
         List<String> toReclone) {
 
-    /** How an epoch ended, so far. */
+    /** The outcome of an epoch so far. */
     public enum Outcome {
         BEGUN,
         SEALED,
         ABANDONED,
         READOPTED;
 
-        /** Whether it ended with a primary. */
+        /** Returns whether the epoch ended with a primary, either promoted or re-adopted. */
         public boolean sealed() {
             return this == SEALED || this == READOPTED;
         }
@@ -43,13 +44,14 @@ public record EpochRecord(
     }
 
     /**
-     * Whether this record keeps a node from following without a base backup. One that has not
-     * promised itself to this epoch was neither revoked in it nor sent to its candidate: the
-     * promise comes first.
+     * Returns whether this record requires a new base backup of a node before it may replicate
+     * again. A node whose promise is below this epoch is exempt: the promise is always written
+     * first, so the node was neither revoked in this epoch nor repointed to its candidate.
      *
-     * @param promise the node's own
-     * @param followed the epoch that it is to follow: the data of who may have an abandoned
-     *     promotion in its log may be needed until a later epoch has a primary
+     * @param promise the node's own promise
+     * @param followed the epoch whose primary the node is to replicate from. If this epoch was
+     *     abandoned, that must be a later one, because the data of a node whose WAL may contain the
+     *     abandoned promotion may be needed until a later epoch has a primary
      */
     public boolean mustBeRecloned(String node, Promise promise, Epoch followed) {
         int later = followed.compareTo(epoch);
@@ -59,19 +61,21 @@ public record EpochRecord(
     }
 
     /**
-     * Whether its candidate has acknowledged something, or may yet: not where it needs others for
-     * that, and was given up before anybody was sent to it.
+     * Returns whether this epoch's candidate may have acknowledged a commit, or may still do so. It
+     * cannot if it needs standbys to acknowledge commits and the epoch was abandoned before any
+     * standby was repointed to it.
      */
     public boolean mayHaveAcknowledged() {
         return rule != null && !(rule.synchronous() && journal != null && journal.unfollowed());
     }
 
     /**
-     * The candidates that have all that was ever acknowledged, if they were promoted, the newest
-     * first: the last one that may have acknowledged something itself, and those that were chosen
-     * after it. What somebody ordered proves nothing, and neither does a role that was given back.
+     * Returns the candidates of unsealed epochs that, if they were promoted, have every
+     * acknowledged commit, newest first. These are the latest candidate that may have acknowledged
+     * commits itself, and those chosen after it. Forced failovers and re-adoptions give no such
+     * guarantee and are left out.
      *
-     * @param sealed the newest epoch that is sealed
+     * @param sealed the latest sealed epoch
      */
     public static List<Journal.Candidate> mayGoOn(Collection<EpochRecord> epochs, Epoch sealed) {
         List<Journal.Candidate> candidates = new ArrayList<>();
@@ -93,14 +97,17 @@ public record EpochRecord(
         return candidates;
     }
 
-    /** This record, with more nodes that may only be recloned. */
+    /** Returns a copy of this record with more nodes that must be recloned. */
     public EpochRecord toReclone(Collection<String> nodes) {
         SortedSet<String> all = new TreeSet<>(toReclone);
         all.addAll(nodes);
         return new EpochRecord(epoch, outcome, rule, journal, List.copyOf(all));
     }
 
-    /** This record once a node is on the sealed line again, and need not be recloned any more. */
+    /**
+     * Returns a copy of this record in which a node no longer needs a reclone, because it is back
+     * on the sealed primary's timeline history.
+     */
     public EpochRecord recloned(String node) {
         return new EpochRecord(
                 epoch,

@@ -4,17 +4,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a forced failover would do, and what may be lost by it, before anything is touched.
+ * The pre-flight report of a forced failover: what it would do and what data it could lose.
+ * Creating the report changes nothing.
  *
- * @param from the primary of the newest sealed epoch
- * @param to the node that would be promoted, as far as can be told before it is revoked; null: none
- *     can
- * @param checks in the order in which a person would ask
- * @param nodes what is known of each node
- * @param missing the voters without whose word it would go; empty: nothing acknowledged can be lost
- * @param seenBytes what was seen in other nodes' logs past the end of that node's, at their newest
- *     signs of life; null: they were never seen
- * @param mostBytes the most that can be lost; null: unknown
+ * @param from the primary of the latest sealed epoch
+ * @param to the node that would be promoted, as far as that is known before it is revoked; null if
+ *     no node can be promoted
+ * @param checks the pre-flight checks, in the order in which an operator would review them
+ * @param nodes the known state of each node
+ * @param missing the missing voters that the failover would proceed without; if empty, no
+ *     acknowledged commit can be lost
+ * @param seenBytes how many more bytes of WAL than the node {@code to} any other node had when it
+ *     last responded; null if unknown
+ * @param mostBytes the upper bound of the data loss in bytes; null if unknown
  */
 public record FailoverReport(
         String from,
@@ -26,11 +28,11 @@ public record FailoverReport(
         @Nullable Long mostBytes) {
 
     /**
-     * One node.
+     * The known state of one node in the report.
      *
-     * @param role what it is to this failover
-     * @param seen when it answered last
-     * @param end the end of its log then; null: not known
+     * @param role the node's role in this failover
+     * @param seen when the node last responded
+     * @param end the end of its WAL at that time; null if unknown
      */
     public record Line(String node, String role, String seen, @Nullable Lsn end) {}
 
@@ -40,7 +42,7 @@ public record FailoverReport(
         missing = List.copyOf(missing);
     }
 
-    /** The checks that failed. */
+    /** Returns the pre-flight checks that failed. */
     public List<SwitchoverReport.Check> objections() {
         return checks.stream().filter(check -> !check.passed()).toList();
     }

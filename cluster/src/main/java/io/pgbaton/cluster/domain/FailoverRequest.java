@@ -6,22 +6,23 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failover that a person orders where automation refuses, and what became of it
- * (docs/failover.md, "Forced failover"). A person writes it as {@link State#ASKED}; everything
- * after that is the decider's.
+ * An operator's request for a forced failover, used when automatic failover is refused, and its
+ * result (docs/failover.md, "Forced failover"). The operator writes it in state {@link
+ * State#ASKED}; the decider makes all later changes.
  *
- * @param author who answers for it
- * @param why the author's reason; goes on record
- * @param to the node that is to be primary; null: the furthest
- * @param without voters without whose word the author accepts to go on, and to lose what they alone
- *     have
- * @param fenced whether the author has made sure that the old primary is off, or cut from clients
- *     and standbys
- * @param dryRun only report what it would do
- * @param asked when it was written
- * @param epoch the epoch that it is executed in; null before
- * @param answer why it was refused, or how else it ended; null where there is nothing to say
- * @param report what was found before it began, once there is one
+ * @param author the operator who is responsible for the failover
+ * @param why the operator's reason, which is recorded
+ * @param to the node to promote; null for the most advanced standby
+ * @param without the missing voters that the operator agrees to proceed without, accepting the loss
+ *     of commits that only they have
+ * @param fenced whether the operator has confirmed that the old primary is powered off, or isolated
+ *     from clients and standbys
+ * @param dryRun whether to only report what the failover would do
+ * @param asked when the request was written
+ * @param epoch the epoch in which the request is executed; null until it starts
+ * @param answer why the request was refused, or how else it ended; null if there is nothing to
+ *     report
+ * @param report the pre-flight report; null until the checks have run
  */
 public record FailoverRequest(
         String id,
@@ -38,26 +39,26 @@ public record FailoverRequest(
         @Nullable FailoverReport report)
         implements Order {
 
-    /** How far it is. */
+    /** The state of a forced failover request. */
     public enum State {
-        /** Waits for a decider. */
+        /** The request is waiting for a decider. */
         ASKED,
-        /** An epoch is executed for it. */
+        /** The failover is in progress in the request's epoch. */
         RUNNING,
-        /** Another node is primary. */
+        /** The failover has completed, and another node is the primary. */
         DONE,
-        /** A dry run's end; the report says whether it could be. */
+        /** The dry run has finished; the report shows whether the failover is possible. */
         CHECKED,
-        /** Nothing was touched. */
+        /** The request was refused, and nothing was changed. */
         REFUSED,
-        /** The old primary takes the writes again. */
+        /** The old primary was re-adopted and accepts writes again. */
         READOPTED,
         /**
-         * It could not be executed at once, and what it rests on is not so any more: the recovery
-         * goes on without it.
+         * The request could not be executed immediately, and its preconditions no longer hold. The
+         * recovery continues without it.
          */
         WITHDRAWN,
-        /** Taken back before it began. */
+        /** The request was canceled before it started. */
         CANCELLED
     }
 
@@ -65,7 +66,7 @@ public record FailoverRequest(
         without = without.stream().sorted().distinct().toList();
     }
 
-    /** A new request that only asks what it would do. */
+    /** Creates a dry-run request, which only asks for the pre-flight report. */
     public static FailoverRequest look(
             String id,
             String author,
@@ -77,7 +78,10 @@ public record FailoverRequest(
                 id, author, why, to, List.of(), fenced, true, now, State.ASKED, null, null, null);
     }
 
-    /** The order itself: what the report shows is accepted. */
+    /**
+     * Creates the real request from this dry run, accepting the missing voters that the report
+     * listed.
+     */
     public FailoverRequest accepting(String orderId, List<String> missing, Instant now) {
         return new FailoverRequest(
                 orderId,
@@ -104,25 +108,28 @@ public record FailoverRequest(
         return state != State.ASKED && state != State.RUNNING;
     }
 
-    /** Whether this epoch is executed for it. */
+    /** Returns whether this request is being executed in the given epoch. */
     public boolean orders(Epoch running) {
         return state == State.RUNNING && running.equals(epoch);
     }
 
-    /** This request in the epoch that is executed for it. */
+    /** Returns a copy of this request that is running in the given epoch. */
     public FailoverRequest running(Epoch begun, FailoverReport found) {
         check(State.ASKED);
         return with(State.RUNNING, begun, null, found);
     }
 
-    /** This request, answered before anything was touched. */
+    /** Returns a copy of this request that has ended before anything was changed. */
     public FailoverRequest answered(
             State end, @Nullable String told, @Nullable FailoverReport found) {
         check(State.ASKED);
         return with(end, null, told, found);
     }
 
-    /** This request at the end of what was done for it: no journal is open any more. */
+    /**
+     * Returns a copy of this request with its final result, derived from the sealed topology once
+     * no journal is open.
+     */
     public FailoverRequest ended(Topology sealed) {
         check(State.RUNNING);
         FailoverReport found = Objects.requireNonNull(report);
@@ -130,13 +137,16 @@ public record FailoverRequest(
         return with(back ? State.READOPTED : State.DONE, epoch, sealed.why(), found);
     }
 
-    /** This request, not to be executed any more. */
+    /** Returns a copy of this request that is withdrawn and will not be executed any further. */
     public FailoverRequest withdrawn(String told) {
         check(State.RUNNING);
         return with(State.WITHDRAWN, epoch, told, report);
     }
 
-    /** One sentence for the journal, the epoch's record and events. */
+    /**
+     * Returns a one-sentence description of this request for the journal, the epoch's record and
+     * events.
+     */
     public String told() {
         return "forced by "
                 + author

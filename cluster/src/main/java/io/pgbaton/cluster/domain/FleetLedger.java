@@ -9,20 +9,22 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The automatic failovers that were begun lately, in all clusters of one store. Each decider writes
- * its own into the transaction that begins the epoch, so that no two of them are counted apart.
+ * The automatic failovers that started recently in all clusters that share one etcd. Each decider
+ * adds its entry in the transaction that starts the epoch, so that concurrent failovers cannot miss
+ * each other in the count.
  *
- * @param begun the newest one of each cluster; old ones are dropped with the next write
+ * @param begun the latest automatic failover of each cluster; expired entries are dropped by the
+ *     next write
  */
 public record FleetLedger(List<Entry> begun) {
 
-    /** Nothing was begun. */
+    /** A ledger without any failovers. */
     public static final FleetLedger EMPTY = new FleetLedger(List.of());
 
     /**
      * One automatic failover.
      *
-     * @param at when it was begun, by the decider's wall clock
+     * @param at when the failover started, by the decider's wall clock
      */
     public record Entry(String cluster, Instant at) {}
 
@@ -30,7 +32,10 @@ public record FleetLedger(List<Entry> begun) {
         begun = List.copyOf(begun);
     }
 
-    /** The clusters other than this one that began a failover within the window before now. */
+    /**
+     * Returns the clusters, other than the given one, that started a failover within the window
+     * that ends now.
+     */
     public SortedSet<String> others(String cluster, Instant now, Duration window) {
         SortedSet<String> others = new TreeSet<>();
         for (Entry entry : begun) {
@@ -41,7 +46,10 @@ public record FleetLedger(List<Entry> begun) {
         return others;
     }
 
-    /** This ledger with a failover that the cluster begins now, and without old ones. */
+    /**
+     * Returns a copy of this ledger with a failover that the cluster starts now, and without
+     * expired entries.
+     */
     public FleetLedger with(String cluster, Instant now, Duration window) {
         List<Entry> next = new ArrayList<>();
         begun.stream()
@@ -52,7 +60,10 @@ public record FleetLedger(List<Entry> begun) {
         return new FleetLedger(next);
     }
 
-    /** One from a clock that is ahead counts as of now. */
+    /**
+     * Returns whether an entry is within the window. An entry dated in the future, by a clock that
+     * runs ahead, counts as current.
+     */
     private static boolean within(Entry entry, Instant now, Duration window) {
         return entry.at().plus(window).isAfter(now);
     }

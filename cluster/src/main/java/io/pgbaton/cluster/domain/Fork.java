@@ -3,12 +3,14 @@ package io.pgbaton.cluster.domain;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a candidate leaves the old line, as it was when it was chosen: revoked, drained, final.
+ * The WAL position at which a candidate branches off the old primary's timeline. It is recorded
+ * when the candidate is chosen; the candidate is then revoked and drained, so the position is
+ * final.
  *
- * @param timeline the timeline it was on
- * @param lsn the end of its log: what it had received, a torn last record included
- * @param replayed the end of its last whole record, which it leaves the line at; null in a journal
- *     of an older version
+ * @param timeline the timeline that the candidate was on
+ * @param lsn the end of the WAL that the candidate had received, including a torn last record
+ * @param replayed the end of the candidate's last complete record, where its new timeline begins;
+ *     null in a journal written by an older version
  */
 public record Fork(int timeline, Lsn lsn, @Nullable Lsn replayed) {
 
@@ -19,23 +21,27 @@ public record Fork(int timeline, Lsn lsn, @Nullable Lsn replayed) {
     public static final String CHECKED = "pgbaton.wal_checked";
 
     /**
-     * Whether this log still reaches the fork: it is on that timeline and has every whole record. A
-     * torn last one may be gone after a restart; what a node wrote itself that was killed in
-     * mid-promotion [T10] may have come.
+     * Returns whether a node's WAL still reaches the fork: it is on the fork's timeline and has
+     * every complete record up to it. The WAL may be shorter, because a restart can discard a torn
+     * last record, or longer, because a node killed in mid-promotion writes WAL of its own [T10].
      */
     public boolean isReachedBy(Position log) {
         return log.history().timeline() == timeline && whole(log.end());
     }
 
-    /** Whether a node with this history left that timeline, and not before the fork. */
+    /**
+     * Returns whether a timeline history switches away from the fork's timeline, at or after the
+     * fork.
+     */
     public boolean isLeftBy(TimelineHistory history) {
         return history.leftAt(timeline).filter(this::whole).isPresent();
     }
 
     /**
-     * How far others may have come to follow a node with this history: to the switch, which a torn
-     * last record lies past, and not past the last whole record that it was chosen with, for what
-     * follows it there may be the node's own.
+     * Returns the highest LSN that another node may have reached and still replicate from a node
+     * with this timeline history. This is the timeline switch, which precedes any torn last record,
+     * but at most the end of the last complete record that the candidate had when it was chosen.
+     * Any WAL after that record may be the candidate's own.
      */
     public Lsn sharedWith(TimelineHistory history) {
         Lsn left = history.leftAt(timeline).orElse(lsn);

@@ -4,33 +4,34 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a new recovery from starting; an open journal, shrink, re-grow and re-adoption go on.
+ * A hold, which prevents a new recovery from starting. It does not stop an open journal, a
+ * re-adoption, or shrinking and growing the quorum rule.
  *
- * @param author who asked, or {@code pgbaton} where it holds the cluster itself
- * @param until when it ends by itself; null: when it is released
+ * @param author the user who set the hold, or {@code pgbaton} for an automatic hold
+ * @param until when the hold expires; null if it lasts until it is released
  */
 public record Hold(
         Kind kind, String author, String reason, Instant since, @Nullable Instant until) {
 
-    /** Why nothing new is begun. */
+    /** The cause of a hold. */
     public enum Kind {
-        /** A person said so. */
+        /** An operator set the hold. */
         OPERATOR,
-        /** The cluster was failed over not long ago ({@code failover.blockAfter}). */
+        /** The cluster had a failover recently ({@code failover.blockAfter}). */
         AFTER_FAILOVER,
         /**
-         * More clusters were failed over at once than the fleet's budget allows; ends when the
-         * primary is seen healthy, too.
+         * More clusters failed over at the same time than the fleet's failover budget allows. This
+         * hold also ends when the primary is seen to be healthy.
          */
         FLEET_BUDGET
     }
 
-    /** Whether it holds now. */
+    /** Returns whether this hold is active at the given time. */
     public boolean inForce(Instant now) {
         return until == null || now.isBefore(until);
     }
 
-    /** One clause for people. */
+    /** Returns a short description of this hold for messages. */
     public String told() {
         return "held by " + author + ": " + reason;
     }

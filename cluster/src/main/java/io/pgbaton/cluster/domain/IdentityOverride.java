@@ -3,8 +3,8 @@ package io.pgbaton.cluster.domain;
 import java.time.Instant;
 
 /**
- * The permanent record of {@code pgbaton apply --trust}: an operator vouched for the server at an
- * address.
+ * The permanent record of one use of {@code pgbaton apply --trust}, by which an operator confirmed
+ * the identity of the server at an address.
  *
  * @param address {@code host:port}
  */

@@ -12,19 +12,19 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The running recovery, as it stands in the store: enough for a successor to go on or to abandon
- * it.
+ * The record in etcd of the failover or switchover in progress. It contains everything that a
+ * successor decider needs to continue or abandon the recovery.
  *
- * @param epoch the epoch it is to seal
- * @param token the decider that wrote it last
+ * @param epoch the epoch that the recovery is to seal
+ * @param token the token of the decider that last wrote the journal
  * @param kind failover or switchover
- * @param phase how far it is
+ * @param phase the current phase
  * @param oldPrimary the primary of the last sealed epoch
- * @param reason what convicted the old primary, or who asked for the switchover
- * @param candidate once chosen: who is to be primary, under which rule, from which fork
- * @param restoreCommands the {@code restore_command} of each revoked node, as it was before
- * @param began when it began, by the first decider's wall clock
- * @param steps the steps that ended, with times, in order
+ * @param reason why the old primary was declared failed, or who requested the switchover
+ * @param candidate the node to promote, with its quorum rule and fork; null until it is chosen
+ * @param restoreCommands the original {@code restore_command} of each revoked node
+ * @param began when the recovery started, by the first decider's wall clock
+ * @param steps the completed steps with their times, in order
  */
 public record Journal(
         Epoch epoch,
@@ -38,41 +38,55 @@ public record Journal(
         Instant began,
         List<Step> steps) {
 
-    /** The step whose detail says why a switchover was given up. */
+    /** The name of the step whose detail explains why a switchover was aborted. */
     public static final String GIVEN_UP = "given-up";
 
-    /** The step whose detail says by whose order the epoch goes on. */
+    /**
+     * The name of the step that marks a forced failover. Its detail names the operator who
+     * requested it.
+     */
     public static final String ORDERED = "ordered";
 
-    /** The step of an epoch that was given up before anybody was sent to its candidate. */
+    /**
+     * The name of the step that marks an epoch as abandoned before any standby was repointed to its
+     * candidate.
+     */
     public static final String UNFOLLOWED = "unfollowed";
 
-    /** The step from which the other site may have the word to serve. */
+    /**
+     * The name of the step in a site switchover from which on the other site may have the baton,
+     * which allows it to become active.
+     */
     public static final String GIVING = "giving";
 
-    /** The step after which the other site cannot take that word any more. */
+    /**
+     * The name of the step after which this site stays active, because the other site can no longer
+     * take the baton.
+     */
     public static final String KEPT = "kept";
 
-    /** The step of a site that has paused its pools, and waits for the word to serve. */
+    /**
+     * The name of the step in which the standby site has paused its pools and waits for the baton.
+     */
     public static final String AWAITING = "awaiting";
 
-    /** The step from which that site promotes. */
+    /** The name of the step from which on the standby site promotes one of its nodes. */
     public static final String TAKING = "taking";
 
-    /** Why the write role moves. */
+    /** The reason for changing the primary: a failover or a planned switchover. */
     public enum Kind {
         FAILOVER,
         SWITCHOVER
     }
 
-    /** The chosen one: an epoch never has two (I10). */
+    /** The node chosen for promotion. An epoch never has more than one (I10). */
     public record Candidate(String node, DurabilityRule rule, Fork fork) {}
 
     /**
-     * A step that ended.
+     * A completed step of the recovery.
      *
-     * @param at when it ended, by the decider's wall clock
-     * @param tookMillis by its monotonic clock
+     * @param at when the step ended, by the decider's wall clock
+     * @param tookMillis the duration of the step, by the decider's monotonic clock
      */
     public record Step(String name, Instant at, double tookMillis, @Nullable String detail) {}
 
@@ -81,7 +95,10 @@ public record Journal(
         steps = List.copyOf(steps);
     }
 
-    /** A new recovery of this epoch; a switchover prepares its nodes first. */
+    /**
+     * Creates the journal of a new recovery. A switchover starts by preparing its nodes, and a
+     * failover by revoking the voters.
+     */
     public static Journal begin(
             Epoch epoch, long token, Kind kind, String oldPrimary, String reason, Instant now) {
         return new Journal(
@@ -98,9 +115,9 @@ public record Journal(
     }
 
     /**
-     * Whether the write role is on its way, and clients wait. The transaction that seals an epoch
-     * lets them in, whether its journal was closed by then or not; a switchover that prepares its
-     * nodes does not need them to wait yet.
+     * Returns whether the primary is being changed, so that clients must wait. They need not wait
+     * while a switchover is only preparing its nodes. They may continue as soon as the epoch is
+     * sealed, even if the journal has not been seen closed yet.
      */
     public boolean moves(Topology sealed) {
         return !phase.terminal()
@@ -109,9 +126,10 @@ public record Journal(
     }
 
     /**
-     * This journal in its next phase.
+     * Returns a copy of this journal in the given phase.
      *
-     * @throws IllegalStateException when the phase may not follow, or needs a candidate
+     * @throws IllegalStateException if the transition is not allowed, or the phase requires a
+     *     candidate and none is chosen
      */
     public Journal in(RecoveryPhase next) {
         check(next);
@@ -122,7 +140,7 @@ public record Journal(
         return copy(token, next, candidate, restoreCommands, steps);
     }
 
-    /** This journal with its candidate, who is to be promoted now. */
+    /** Returns a copy of this journal in phase {@code PROMOTING}, with the chosen candidate. */
     public Journal choosing(Candidate chosen, Map<String, String> restore) {
         if (candidate != null) {
             throw new IllegalStateException("epoch " + epoch + " has a candidate already");
@@ -137,19 +155,24 @@ public record Journal(
         }
     }
 
-    /** This journal in the hands of another decider, which has this token. */
+    /**
+     * Returns a copy of this journal that belongs to the successor decider with the given token.
+     */
     public Journal takenOverBy(long successor) {
         return copy(successor, phase, candidate, restoreCommands, steps);
     }
 
-    /** This journal, with one more step that has ended. */
+    /** Returns a copy of this journal with one more completed step. */
     public Journal with(Step step) {
         List<Step> all = new ArrayList<>(steps);
         all.add(step);
         return copy(token, phase, candidate, restoreCommands, all);
     }
 
-    /** This recovery, with all that can change in its course. */
+    /**
+     * Returns a copy of this journal with new values for all fields that can change during a
+     * recovery.
+     */
     private Journal copy(
             long decider,
             RecoveryPhase reached,
@@ -160,7 +183,7 @@ public record Journal(
                 epoch, decider, kind, reached, oldPrimary, reason, chosen, restore, began, ended);
     }
 
-    /** This journal, given up: no later decider goes on with it. */
+    /** Returns a copy of this journal that is abandoned, so that no later decider continues it. */
     public Journal abandoned(Instant now) {
         Journal told =
                 phase == RecoveryPhase.PROMOTING
@@ -170,32 +193,39 @@ public record Journal(
     }
 
     /**
-     * This journal as its epoch's record keeps it, where it has no end because the other site has
-     * the writes, or an epoch above it begins.
+     * Returns a copy of this journal marked as abandoned, from any phase, for the epoch's record.
+     * This is used when the recovery will never finish, because the other site has become active or
+     * a higher epoch starts.
      */
     public Journal left() {
         return copy(token, RecoveryPhase.ABANDONED, candidate, restoreCommands, steps);
     }
 
     /**
-     * Whether it was given up before {@link RecoveryPhase#SEALING}: nobody was sent to its
-     * candidate then, or ever will be.
+     * Returns whether the epoch was abandoned before {@link RecoveryPhase#SEALING}. In that case no
+     * standby was repointed to its candidate, and none ever will be.
      */
     public boolean unfollowed() {
         return phase == RecoveryPhase.ABANDONED && has(UNFOLLOWED);
     }
 
-    /** Whether somebody ordered it, who may have stood for voters that proved nothing. */
+    /**
+     * Returns whether an operator forced this recovery, possibly overriding voters that could not
+     * be revoked.
+     */
     public boolean ordered() {
         return has(ORDERED);
     }
 
-    /** Whether the other site may take the writes: nobody here may get them. */
+    /**
+     * Returns whether the other site may become active, in which case no node of this site may be
+     * allowed to accept writes.
+     */
     public boolean gives() {
         return has(GIVING) && !has(KEPT);
     }
 
-    /** Whether nothing is done in it but to wait for the other site's word. */
+    /** Returns whether this journal only waits for the baton from the other site. */
     public boolean awaits() {
         return has(AWAITING) && !has(TAKING);
     }
@@ -204,7 +234,10 @@ public record Journal(
         return steps.stream().anyMatch(step -> step.name().equals(name));
     }
 
-    /** Why it was given up, as far as a step of this name says so. */
+    /**
+     * Returns why the switchover was aborted, from the latest {@link #GIVEN_UP} step that gives a
+     * reason.
+     */
     public Optional<String> givenUpFor() {
         return steps.stream()
                 .filter(step -> step.name().equals(GIVEN_UP))
@@ -214,8 +247,9 @@ public record Journal(
     }
 
     /**
-     * Who may have this epoch's promotion in its log, when it is given up now (I13): the candidate
-     * once a promotion may have been sent, and everybody once others may follow it.
+     * Returns the nodes whose WAL may contain this epoch's promotion if the epoch is abandoned now
+     * (I13). That is the candidate once its promotion may have been sent, and every node once
+     * standbys may replicate from the candidate.
      *
      * @param nodes all nodes of the cluster
      */
@@ -236,9 +270,10 @@ public record Journal(
     }
 
     /**
-     * The rule that this epoch's marker has to meet; empty while nobody writes one.
+     * Returns the quorum rule under which this epoch's marker must be acknowledged; empty in phases
+     * that write no marker.
      *
-     * @param sealed the rule in force, which an old primary goes on with
+     * @param sealed the current quorum rule, which a re-adopted primary keeps
      */
     public Optional<DurabilityRule> markedBy(DurabilityRule sealed) {
         return switch (phase) {
@@ -248,7 +283,7 @@ public record Journal(
         };
     }
 
-    /** The promise that its decider asks of every node. */
+    /** Returns the promise that this journal's decider writes on every node. */
     public Promise promise() {
         return new Promise(epoch, token);
     }

@@ -10,13 +10,13 @@ import java.util.HexFormat;
  */
 public record Lsn(long bytes) implements Comparable<Lsn> {
 
-    /** The lowest position; PostgreSQL never has a record there. */
+    /** The lowest LSN. PostgreSQL never has a WAL record there. */
     public static final Lsn ZERO = new Lsn(0);
 
     /**
-     * Reads PostgreSQL's text form.
+     * Parses an LSN in PostgreSQL's text form.
      *
-     * @throws IllegalArgumentException when the text is none
+     * @throws IllegalArgumentException if the text is not an LSN
      */
     @JsonCreator
     public static Lsn parse(String text) {
@@ -33,12 +33,12 @@ public record Lsn(long bytes) implements Comparable<Lsn> {
         }
     }
 
-    /** The greater of both. */
+    /** Returns the greater of the two LSNs. */
     public Lsn max(Lsn other) {
         return compareTo(other) >= 0 ? this : other;
     }
 
-    /** Whether this is at or past the other. */
+    /** Returns whether this LSN is greater than or equal to the other. */
     public boolean atLeast(Lsn other) {
         return compareTo(other) >= 0;
     }

@@ -7,22 +7,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That a cluster goes on with servers of another major version (docs/failover.md, "Another major
- * version"). There are two sides: one serves, and is the cluster; the other one has a copy that
- * follows it. A person asks for it, for each move and for its end; the decider does the rest.
+ * The request for and state of a major version upgrade (docs/failover.md, "Another major version").
+ * The servers of each version form a side. The active side serves clients and is the cluster; the
+ * inactive side has a copy and replicates from it. An operator requests the start, each switchover
+ * or switchback, and the end. The decider does the rest.
  *
- * @param from the major version that it began with
- * @param to the one that it is to have
- * @param file the cluster file of the side that does not serve
- * @param first the node whose data the rest of that side copies: its primary
- * @param publisher the serving side's primary, which alone has the slots that the other side reads
- * @param copy tells the copy that those slots were made for from earlier ones; null: there are none
- * @param end how far that copy replays the log before it is upgraded; once the sides have changed
- *     places, from where the side that served follows
- * @param moved whether the new side serves
- * @param answer what it waits for, or how it ended; null where there is nothing to say
- * @param agreed what may differ between the sides when they change places, by name; null in an
- *     order of an earlier release
+ * @param from the original major version
+ * @param to the target major version
+ * @param file the cluster file of the inactive side
+ * @param first the primary of the inactive side, from which the other nodes of that side are cloned
+ * @param publisher the primary of the active side, the only node with the replication slots that
+ *     the inactive side reads
+ * @param copy the ID of the copy for which those slots were created, which distinguishes it from
+ *     earlier copies; null if there are no slots
+ * @param end the LSN up to which that copy replays WAL before it is upgraded; after a switch, the
+ *     LSN from which the previously active side replicates
+ * @param moved whether the new version is active
+ * @param answer what the upgrade is waiting for, or how it ended; null if there is nothing to
+ *     report
+ * @param agreed the names of the differences between the sides that the operator accepted for the
+ *     switch; null in a request written by an earlier release
  */
 public record MajorUpgrade(
         String id,
@@ -41,24 +45,30 @@ public record MajorUpgrade(
         @Nullable List<String> agreed)
         implements Order {
 
-    /** Says in upgraded data which order has made them, and in all that is copied from those. */
+    /**
+     * The setting that records which upgrade request produced a data directory. Clones of that
+     * directory inherit it.
+     */
     public static final String SETTING = "pgbaton.upgraded";
 
-    /** How far it is. */
+    /** The state of a major version upgrade. */
     public enum State {
-        /** The new side is being made. */
+        /** The servers of the new version are being created. */
         BUILDING,
-        /** The side that does not serve has all that the other one writes, or will have. */
+        /**
+         * The inactive side is replicating, and has or will receive everything that the active side
+         * writes.
+         */
         FOLLOWING,
-        /** Somebody wants the sides to change places. */
+        /** An operator has requested a switchover or switchback between the sides. */
         ASKED,
-        /** They have changed places; the one that served is to follow now. */
+        /** The sides have switched, and the previously active side must now start replicating. */
         EXCHANGED,
-        /** The side that does not serve cannot take over any more. */
+        /** The inactive side can no longer become active. */
         LOST,
-        /** That side is being removed. */
+        /** The inactive side is being removed. */
         REMOVING,
-        /** One side is left. */
+        /** The upgrade has ended, and only one side remains. */
         OVER
     }
 
@@ -71,7 +81,7 @@ public record MajorUpgrade(
         return Objects.requireNonNull(agreed);
     }
 
-    /** An order that nobody has done anything for yet. */
+    /** Creates a new upgrade request, for which no work has been done yet. */
     public static MajorUpgrade begun(
             String id,
             String author,
@@ -108,14 +118,14 @@ public record MajorUpgrade(
         return state == State.OVER;
     }
 
-    /** The major version of the side that does not serve. */
+    /** Returns the major version of the inactive side. */
     public int other() {
         return moved ? from : to;
     }
 
     /**
-     * Why the role is to stay where it is; empty where it may move. A failover does not ask: the
-     * other side is made again then.
+     * Returns why the upgrade blocks a switchover to another primary; empty if it does not. A
+     * failover ignores this, and the inactive side must then be rebuilt.
      */
     public Optional<String> binds() {
         return switch (state) {
@@ -128,8 +138,9 @@ public record MajorUpgrade(
     }
 
     /**
-     * The side that does not serve cannot take over any more: before the first move it is made
-     * again, after it there is no way back.
+     * Returns a copy of this request in which the inactive side can no longer become active. If the
+     * old version is active, the new servers are removed and must be rebuilt. If the new version is
+     * active, a switchback is no longer possible.
      */
     public MajorUpgrade left(String why) {
         return moved
@@ -138,10 +149,10 @@ public record MajorUpgrade(
     }
 
     /**
-     * This order once somebody wants the sides to change places.
+     * Returns a copy of this request in which a switch between the sides is requested.
      *
-     * @param who asks for it
-     * @param differs what may differ between them, by name
+     * @param who the operator who requests the switch
+     * @param differs the names of the accepted differences between the sides
      */
     public MajorUpgrade ordered(String who, List<String> differs) {
         return new MajorUpgrade(
@@ -161,38 +172,41 @@ public record MajorUpgrade(
                 differs);
     }
 
-    /** Who wants the sides to change places, and what that is to be done in spite of. */
+    /** Returns a phrase that says who requested the switch and which differences they accepted. */
     public String wish() {
         return "asked for by " + orderer();
     }
 
-    /** Who that was, and what they have agreed to. */
+    /** Returns the operator's name, followed by the differences that they accepted, if any. */
     public String orderer() {
         return agreed().isEmpty()
                 ? author
                 : author + ", who agreed to: " + String.join(", ", agreed());
     }
 
-    /** This order in its next state, with what is to be said of it. */
+    /** Returns a copy of this request with a new state and status message. */
     public MajorUpgrade in(State next, @Nullable String told) {
         return with(file, first, publisher, copy, end, moved, next, told);
     }
 
-    /** This order, with another cluster file of the side that does not serve. */
+    /** Returns a copy of this request with a new cluster file for the inactive side. */
     public MajorUpgrade with(String other) {
         return with(other, first, publisher, copy, end, moved, state, answer);
     }
 
-    /** This order once the serving side has the slots that a copy needs. */
+    /**
+     * Returns a copy of this request after the active side has created the replication slots for a
+     * copy of the data.
+     */
     public MajorUpgrade copied(String made, Lsn replayed) {
         return with(file, first, publisher, made, replayed, moved, state, answer);
     }
 
     /**
-     * This order once the sides have changed places.
+     * Returns a copy of this request after the sides have switched.
      *
-     * @param left the cluster file that was in force
-     * @param since from where on the side that served has to follow
+     * @param left the cluster file of the previously active side
+     * @param since the LSN from which the previously active side must replicate
      */
     public MajorUpgrade exchanged(String left, Lsn since, String told) {
         return with(left, publisher, first, copy, since, !moved, State.EXCHANGED, told);
@@ -224,17 +238,17 @@ public record MajorUpgrade(
                 agreed);
     }
 
-    /** The command that has the sides change places. */
+    /** Returns the {@code major-upgrade} subcommand that performs the next switch. */
     public String step() {
         return moved ? "switchback" : "switchover";
     }
 
-    /** The major version that takes the writes. */
+    /** Returns the major version of the active side. */
     public int serves() {
         return moved ? to : from;
     }
 
-    /** How far it is, in a clause for people. */
+    /** Returns a short description of the upgrade's progress for operators. */
     public String told() {
         String last = answer == null ? "" : "; " + answer;
         return switch (state) {

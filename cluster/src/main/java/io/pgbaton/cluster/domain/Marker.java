@@ -1,13 +1,14 @@
 package io.pgbaton.cluster.domain;
 
 /**
- * The newest row of {@code pgbaton.epoch} in a node's log: one ordinary commit per epoch, written
- * by that epoch's primary after its promotion.
+ * The latest row of {@code pgbaton.epoch} in a node's WAL. Each epoch's primary writes one such
+ * row, as an ordinary commit, after its promotion.
  *
- * @param lsn the primary's WAL position when it wrote the row; the row itself lies after it
+ * @param lsn the primary's WAL position when it wrote the row; the row itself lies after that
+ *     position
  */
 public record Marker(Epoch epoch, String node, Lsn lsn) {
 
-    /** Of a log that has none. */
+    /** The value for a node whose WAL contains no marker. */
     public static final Marker NONE = new Marker(Epoch.NONE, "", Lsn.ZERO);
 }

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
  * The server that was identified as a node.
  *
  * @param host the host at which the server was identified; services use it until the server at the
- *     host of the cluster file is identified
- * @param server null until a server has answered at this address
- * @param proof how the server was identified, for operators
- * @param rejectedMicros the start time of a server that posed as this node while it was the
- *     primary; that server stays unidentified after the role has moved
+ *     host given in the cluster file is identified
+ * @param server the identified server; null until a server has responded at this address
+ * @param proof how the server was identified, as text for operators
+ * @param rejectedMicros the start time of a server that posed as this node while the node was the
+ *     primary; that server stays unidentified after a failover or switchover
  */
 public record NodeIdentity(
         String host,
@@ -27,7 +27,7 @@ public record NodeIdentity(
         this(host, port, server, proof, at, null);
     }
 
-    /** Returns this identity with a rejected server. */
+    /** Returns a copy of this identity that records the given server as rejected. */
     public NodeIdentity rejecting(ServerInstance other) {
         return new NodeIdentity(host, port, server, proof, at, other.startedMicros());
     }
@@ -41,7 +41,7 @@ public record NodeIdentity(
                 && server.peer().equals(other.server.peer());
     }
 
-    /** Returns whether this server was rejected. */
+    /** Returns whether the given server is the one recorded as rejected. */
     public boolean rejects(ServerInstance other) {
         return rejectedMicros != null && rejectedMicros == other.startedMicros();
     }

@@ -3,33 +3,42 @@ package io.pgbaton.cluster.domain;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Something that a person asks a service for through the store, and finds answered there. */
+/**
+ * A request that an operator writes to etcd for a service to execute. The service writes the result
+ * to the same key.
+ */
 public interface Order {
 
-    /** One that nobody began by then is refused: whoever asked has gone on by now. */
+    /**
+     * How long a request may wait. One that has not started by then is refused, because its author
+     * is no longer waiting for it.
+     */
     Duration EXPIRES = Duration.ofMinutes(1);
 
-    /** Tells one order from the next. */
+    /** Returns the ID that distinguishes this request from earlier and later ones. */
     String id();
 
-    /** Who asked. */
+    /** Returns the user who made the request. */
     String author();
 
-    /** When it was written. */
+    /** Returns when the request was written. */
     Instant asked();
 
-    /** Whether it waits to be taken up. */
+    /** Returns whether the request is waiting for a service to start it. */
     boolean waiting();
 
-    /** Whether anybody ever took it up; one that did not succeed may wait for another try. */
+    /**
+     * Returns whether a service has ever started the request. A request can be both tried and
+     * waiting, if it is to be retried after a failure.
+     */
     default boolean tried() {
         return !waiting();
     }
 
-    /** Whether nothing more will come of it. */
+    /** Returns whether the request has reached a final state. */
     boolean over();
 
-    /** Whether its time is over, though nobody began it. */
+    /** Returns whether the request has waited too long without being started. */
     default boolean expired(Instant now) {
         return waiting() && now.isAfter(asked().plus(EXPIRES));
     }

@@ -3,11 +3,11 @@ package io.pgbaton.cluster.domain;
 import java.util.List;
 
 /**
- * What would come of it if one part more were lost, as the decider found it last while the primary
- * was healthy.
+ * A forecast of what would happen if one more component failed. The decider last computed it while
+ * the primary was healthy.
  *
- * @param epoch the primary's
- * @param losses the primary's first
+ * @param epoch the epoch of that primary
+ * @param losses the possible failures, starting with that of the primary
  */
 public record Outlook(Epoch epoch, List<Loss> losses) {
 
@@ -16,21 +16,26 @@ public record Outlook(Epoch epoch, List<Loss> losses) {
     }
 
     /**
-     * The loss of a part, or of any one of several with which the same comes.
+     * The effect of losing one component, or any one of several components whose loss has the same
+     * effect.
      *
-     * @param part "pg2 or pg3"
-     * @param harm whether clients would wait for a person, then or at the next loss
-     * @param then one clause
+     * @param part the components, for example "pg2 or pg3"
+     * @param harm whether clients would have to wait for an operator, either after this failure or
+     *     after the next one
+     * @param then the effect, as one clause
      */
     public record Loss(String part, boolean harm, String then) {
 
-        /** One sentence. */
+        /** Returns the failure and its effect as one sentence. */
         public String told() {
             return "If %s is lost, %s.".formatted(part, then);
         }
     }
 
-    /** What a person should know: who would follow the primary, and what must not be lost. */
+    /**
+     * Returns the sentences to show an operator: what happens if the primary fails, and which other
+     * failures would cause harm.
+     */
     public List<String> told() {
         return losses.stream()
                 .filter(loss -> loss.harm() || loss.equals(losses.getFirst()))

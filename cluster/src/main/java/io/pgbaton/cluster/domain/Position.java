@@ -4,11 +4,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * How far a node's log goes: highest epoch marker, timeline, final LSN (I5 compares in this order).
+ * The end of a node's WAL, described by its highest epoch marker, its timeline and its final LSN.
+ * I5 compares positions in that order.
  *
- * @param marker the newest epoch marker in the log; read once the node is drained
- * @param history the timeline that the log ends on and those before it
- * @param end greatest(receive, replay); final once the node is revoked and drained
+ * @param marker the latest epoch marker in the WAL, read after the node is drained
+ * @param history the timeline on which the WAL ends, and its ancestors
+ * @param end the greater of the received and the replayed LSN; final once the node is revoked and
+ *     drained
  */
 public record Position(Marker marker, TimelineHistory history, Lsn end)
         implements Comparable<Position> {
@@ -24,8 +26,9 @@ public record Position(Marker marker, TimelineHistory history, Lsn end)
     }
 
     /**
-     * Whether the log has a promotion that no marker follows: its last switch of timeline lies past
-     * the marker. Such a log belongs to an unsealed candidate, or to who followed it (I13).
+     * Returns whether the WAL contains a promotion without a following marker, that is, its last
+     * timeline switch is after the marker. Such WAL belongs to an unsealed candidate, or to a
+     * standby that replicated from one (I13).
      */
     public boolean unmarkedPromotion() {
         List<TimelineHistory.Switch> switches = history.switches();
@@ -33,11 +36,12 @@ public record Position(Marker marker, TimelineHistory history, Lsn end)
     }
 
     /**
-     * Whether this log is a prefix of the other, cut at {@code fork} (I13): its timeline and end
-     * lie in the other's history, both have the same newest marker, and no unmarked promotion
-     * stands in it.
+     * Returns whether this node's WAL is a prefix of the other's WAL up to {@code fork} (I13). Its
+     * timeline and end must lie in the other's timeline history, both must have the same latest
+     * marker, and it must contain no unmarked promotion.
      *
-     * @param fork where the other left the common line; nothing past it may be in this log
+     * @param fork the LSN at which the other node branched off the common history; this node must
+     *     have no WAL past it
      */
     public boolean onLineOf(Position other, Lsn fork) {
         return !unmarkedPromotion()

@@ -22,7 +22,8 @@ public record PrimaryCheck(@Nullable ServerInstance server, int timeline, boolea
         if (server == null) {
             return "case when pg_is_in_recovery() then false else " + restarted + " end";
         }
-        // The socket was reported by a server, and ends up in SQL and in a configuration file.
+        // Sanitize the socket: a server reported it, and it ends up in SQL and in a configuration
+        // file.
         String socket = server.socket().replaceAll("[^0-9A-Za-z:. ]", "");
         return "case when %s = %d then true when pg_is_in_recovery() then false else %s = '%s' and %s end"
                 .formatted(

@@ -7,26 +7,27 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node promised: to serve no decider of a lower (epoch, token). Kept in the node's own
- * postgresql.auto.conf as {@code pgbaton.promised} and always read from {@code pg_file_settings}.
+ * A node's promise to reject any decider with a lower (epoch, token) pair. It is stored in the
+ * node's own postgresql.auto.conf as {@code pgbaton.promised}, and always read from {@code
+ * pg_file_settings}.
  *
- * @param epoch the epoch that it was made in
- * @param token the decider's lease key's create revision
+ * @param epoch the epoch in which the promise was made
+ * @param token the create revision of the decider's leased key in etcd
  */
 public record Promise(Epoch epoch, long token) implements Comparable<Promise> {
 
-    /** Of a node that never promised anything. */
+    /** The value for a node that has never made a promise. */
     public static final Promise NONE = new Promise(Epoch.NONE, 0);
 
-    /** The setting's name. */
+    /** The name of the PostgreSQL setting that holds the promise. */
     public static final String SETTING = "pgbaton.promised";
 
     private static final Pattern TEXT = Pattern.compile("([0-9]+)_([0-9]+)");
 
     /**
-     * Reads {@code <epoch>_<token>}; an absent or empty setting is {@link #NONE}.
+     * Parses {@code <epoch>_<token>}. An absent or empty setting gives {@link #NONE}.
      *
-     * @throws IllegalArgumentException when the text is something else: never guess a promise
+     * @throws IllegalArgumentException for any other text, because a promise must never be guessed
      */
     @JsonCreator
     public static Promise parse(@Nullable String text) {
@@ -45,12 +46,15 @@ public record Promise(Epoch epoch, long token) implements Comparable<Promise> {
         }
     }
 
-    /** Whether this forbids to serve the other. */
+    /**
+     * Returns whether a node with this promise must reject a decider with the other one, because
+     * this promise is higher.
+     */
     public boolean forbids(Promise other) {
         return compareTo(other) > 0;
     }
 
-    /** The higher of both: a promise never goes down (I12). */
+    /** Returns the higher of the two promises. A node's promise never decreases (I12). */
     public Promise max(Promise other) {
         return compareTo(other) >= 0 ? this : other;
     }

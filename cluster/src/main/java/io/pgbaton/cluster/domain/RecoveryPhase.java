@@ -6,36 +6,39 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The journal's phases. Each is written before the actions that it names (I10), so that a successor
- * knows what may have happened.
+ * The phases of a recovery's journal. Each phase is written before its actions start (I10), so that
+ * a successor decider knows what may have happened.
  */
 public enum RecoveryPhase {
     /**
-     * A switchover's: what is to be taken from the nodes is written into their files, and not
-     * loaded. Clients go on. Earlier versions paused the pools in it.
+     * A switchover is writing the settings that fence and revoke the nodes to their configuration
+     * files, without reloading them. Clients are still served. Earlier versions paused the pools in
+     * this phase.
      */
     @JsonAlias("PAUSING")
     PREPARING,
-    /** Clients wait; voters are being revoked, nobody was chosen. */
+    /** Clients are waiting while the voters are revoked. No candidate has been chosen yet. */
     REVOKING,
     /**
-     * A candidate, its rule and the fork stand in the journal. A promote may have been sent, once
-     * it was armed: its outcome is unknown until it is seen. Earlier versions had phases before it,
-     * in which a successor does the same (docs/decisions/0069).
+     * The journal records the candidate, its quorum rule and the fork. The promotion may have been
+     * sent once the candidate was armed with that rule, and its outcome is unknown until it is
+     * observed. Earlier versions had additional phases before this one, which a successor handles
+     * in the same way (docs/decisions/0069).
      */
     @JsonAlias({"CHOSEN", "ARMED"})
     PROMOTING,
     /**
-     * The candidate's timeline switch was seen: the others are sent to it, and the marker is being
-     * written and acknowledged. Earlier versions had a phase for the former alone.
+     * The candidate's timeline switch has been observed. The other standbys are being repointed to
+     * it, and the marker is being written and acknowledged. Earlier versions had a separate phase
+     * for repointing.
      */
     @JsonAlias("REPOINTING")
     SEALING,
-    /** The topology of this epoch is sealed. */
+    /** The recovery has completed, and this epoch's topology is sealed. */
     DONE,
-    /** The old primary is taken back, in this epoch. */
+    /** The old primary is being reinstated as the primary of this epoch. */
     READOPTING,
-    /** The epoch ended without a primary; it stays on record. */
+    /** The epoch ended without a primary. Its record is kept. */
     ABANDONED;
 
     private static final Map<RecoveryPhase, Set<RecoveryPhase>> NEXT =
@@ -49,24 +52,24 @@ public enum RecoveryPhase {
                     ABANDONED, EnumSet.noneOf(RecoveryPhase.class));
 
     /**
-     * The phases that may follow. Where nobody was chosen the epoch is gone on with, never given up
-     * (docs/decisions/0069).
+     * Returns the phases that may directly follow this one. An epoch in which no primary has been
+     * chosen yet is always continued, never abandoned (docs/decisions/0069).
      */
     public Set<RecoveryPhase> next() {
         return NEXT.getOrDefault(this, Set.of());
     }
 
-    /** Whether an epoch that is in this phase may still come to that one. */
+    /** Returns whether the given phase can still be reached from this one. */
     public boolean leadsTo(RecoveryPhase later) {
         return next().contains(later) || next().stream().anyMatch(phase -> phase.leadsTo(later));
     }
 
-    /** Whether the recovery is over. */
+    /** Returns whether the recovery has ended in this phase. */
     public boolean terminal() {
         return next().isEmpty();
     }
 
-    /** Whether a candidate stands in the journal from here on. */
+    /** Returns whether the journal must have a candidate in this phase. */
     public boolean hasCandidate() {
         return switch (this) {
             case PROMOTING, SEALING -> true;

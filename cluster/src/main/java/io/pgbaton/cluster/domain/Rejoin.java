@@ -5,13 +5,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an old primary came back as a standby, as {@code pgbaton node prepare} left it on record.
+ * The record of how an old primary rejoined the cluster as a standby, written by {@code pgbaton
+ * node prepare}.
  *
- * @param epoch the epoch that it came back into
- * @param lost what its log had that the sealed line has not; null: could not be found out
- * @param told whether the decider has told it
- * @param kept the folder with its data from before, where its site was replaced; null: none, or
- *     somebody has said that they were seen to
+ * @param epoch the epoch in which the node rejoined
+ * @param lost the WAL that the node had and the sealed primary does not; null if that could not be
+ *     determined
+ * @param told whether the decider has published the rejoin
+ * @param kept the directory with a copy of the node's old data, saved because its site was
+ *     replaced; null if there is none, or an operator has acknowledged it
  */
 public record Rejoin(
         String node,
@@ -21,34 +23,35 @@ public record Rejoin(
         Instant at,
         boolean told,
         @Nullable String kept) {
-    /** Of a node that has kept nothing. */
+    /** Creates the record of a node that saved no copy of its old data. */
     public Rejoin(
             String node, Epoch epoch, How how, @Nullable Lost lost, Instant at, boolean told) {
         this(node, epoch, how, lost, at, told, null);
     }
 
-    /** What became of the old data. */
+    /** The way in which the node's old data was brought in line with the new primary. */
     public enum How {
         REWOUND,
         RECLONED;
 
-        /** As events and people have it. */
+        /** Returns the lower-case name used in events and messages. */
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
     /**
-     * The end of a log that was cut off: no commit in it was acknowledged under a rule of n >= 1.
+     * The WAL that was discarded when the node rejoined. No commit in it was acknowledged under a
+     * quorum rule with n >= 1.
      *
-     * @param timeline the timeline that was left
-     * @param from where the sealed line left it
-     * @param to where the log ended
-     * @param transactions commit records in between, those of heartbeats included
+     * @param timeline the old timeline that the WAL belongs to
+     * @param from the LSN at which the sealed primary branched off that timeline
+     * @param to the LSN at which the node's WAL ended
+     * @param transactions the number of commit records in between, including heartbeats
      */
     public record Lost(int timeline, Lsn from, Lsn to, long transactions) {
 
-        /** How long it was. */
+        /** Returns the size of the discarded WAL in bytes. */
         public long size() {
             return Math.max(0, to.bytes() - from.bytes());
         }
@@ -64,7 +67,10 @@ public record Rejoin(
         return new Rejoin(node, epoch, how, lost, at, true, kept);
     }
 
-    /** This record once somebody has seen to what was kept. */
+    /**
+     * Returns a copy of this record after an operator has acknowledged the saved copy of the old
+     * data.
+     */
     public Rejoin seenTo() {
         return new Rejoin(node, epoch, how, lost, at, told, null);
     }

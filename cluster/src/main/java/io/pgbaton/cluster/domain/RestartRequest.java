@@ -6,14 +6,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rolling restart that a person asked for, and how far it is. A person writes it as {@link
- * State#ASKED} and may cancel it; everything else is the decider's.
+ * An operator's request for a rolling restart, and its progress. The operator writes it in state
+ * {@link State#ASKED} and may cancel it; the decider makes all other changes.
  *
- * @param node the only node to restart, whether a setting waits for it or not; null: each node that
- *     has a setting which waits for a restart
- * @param dryRun only report what would be done
- * @param answer why it was refused or stopped; null where there is nothing to say
- * @param stops the nodes to restart, in order; empty before it began
+ * @param node the only node to restart, whether or not it has a pending setting; null to restart
+ *     every node with a setting that requires a restart
+ * @param dryRun whether to only report what would be done
+ * @param answer why the request was refused or stopped; null if there is nothing to report
+ * @param stops the nodes to restart, in order; empty until the request starts
  */
 public record RestartRequest(
         String id,
@@ -26,30 +26,30 @@ public record RestartRequest(
         List<Stop> stops)
         implements Order {
 
-    /** How far it is. */
+    /** The state of a rolling restart. */
     public enum State {
-        /** Waits for a decider. */
+        /** The request is waiting for a decider. */
         ASKED,
-        /** Its nodes are restarted, one after the other. */
+        /** The nodes are being restarted one at a time. */
         RUNNING,
-        /** All are back; or nothing waits for a restart. */
+        /** All nodes have been restarted, or none needed a restart. */
         DONE,
-        /** A dry run's end; the stops say what would be done. */
+        /** The dry run has finished; {@code stops} lists what would be done. */
         CHECKED,
-        /** Nothing was touched. */
+        /** The request was refused, and nothing was changed. */
         REFUSED,
-        /** It ended early: what is not done is left as it is. */
+        /** The rolling restart ended early, and the remaining nodes were not restarted. */
         STOPPED,
-        /** Taken back before it began. */
+        /** The request was canceled before it started. */
         CANCELLED
     }
 
     /**
-     * One node's turn.
+     * The restart of one node within a rolling restart.
      *
-     * @param moves whether the write role is moved away from it for that
-     * @param pending the settings that wait for it
-     * @param since when this step began; null before the first
+     * @param moves whether the node is the primary, so that a switchover precedes its restart
+     * @param pending the settings that require the restart
+     * @param since when the current step started; null before the first step
      */
     public record Stop(
             String node, boolean moves, List<String> pending, Step step, @Nullable Instant since) {
@@ -58,7 +58,7 @@ public record RestartRequest(
             pending = List.copyOf(pending);
         }
 
-        /** One whose turn has not come. */
+        /** Creates the entry for a node whose restart has not started yet. */
         public static Stop waiting(String node, boolean moves, List<String> pending) {
             return new Stop(node, moves, pending, Step.WAITS, null);
         }
@@ -68,12 +68,12 @@ public record RestartRequest(
         }
     }
 
-    /** How far one node is. */
+    /** The progress of one node in a rolling restart. */
     public enum Step {
         WAITS,
-        /** Its restart, or the switchover away from it, was begun. */
+        /** The node's restart, or the switchover that precedes it, has started. */
         RESTARTING,
-        /** It is back in sync. */
+        /** The node has been restarted and is in sync again. */
         BACK
     }
 
@@ -81,7 +81,7 @@ public record RestartRequest(
         stops = List.copyOf(stops);
     }
 
-    /** A new request. */
+    /** Creates a new rolling restart request. */
     public static RestartRequest ask(
             String id, String author, @Nullable String node, boolean dryRun, Instant now) {
         return new RestartRequest(id, author, node, dryRun, now, State.ASKED, null, List.of());
@@ -97,12 +97,15 @@ public record RestartRequest(
         return state != State.ASKED && state != State.RUNNING;
     }
 
-    /** The node whose turn it is. */
+    /** Returns the node that is being restarted or is next; empty if none remains. */
     public Optional<Stop> current() {
         return stops.stream().filter(stop -> stop.step() != Step.BACK).findFirst();
     }
 
-    /** This request with its plan: running, or only reported where it is a dry run. */
+    /**
+     * Returns a copy of this request with its list of nodes to restart. The copy is running, or
+     * finished if it is a dry run.
+     */
     public RestartRequest planned(List<Stop> plan) {
         return new RestartRequest(
                 id,
@@ -115,7 +118,10 @@ public record RestartRequest(
                 plan);
     }
 
-    /** This request with the current node in its next step; done once the last node is back. */
+    /**
+     * Returns a copy of this request with the current node at the given step. The request is done
+     * once the last node is back in sync.
+     */
     public RestartRequest stepped(Step next, Instant now) {
         Stop current = current().orElseThrow();
         List<Stop> all = stops.stream().map(s -> s.equals(current) ? s.in(next, now) : s).toList();

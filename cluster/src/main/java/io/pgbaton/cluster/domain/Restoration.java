@@ -8,19 +8,22 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That a cluster goes back to an earlier moment (docs/failover.md, "Back in time"). A person writes
- * it as {@link State#RUNNING}, and may cancel it; the decider ends it. While it runs nothing else
- * is decided of the cluster.
+ * A request for an in-place point-in-time recovery (PITR) of a cluster (docs/failover.md, "Back in
+ * time"). An operator writes it in state {@link State#RUNNING} and may cancel it; the decider
+ * completes it. While it runs, the decider makes no other decisions for the cluster.
  *
- * @param until the last commits that it is to have are of then; null: all that was archived
- * @param timeline the one to read; 0: the newest in the repository
- * @param replaced the one that the cluster had; 0: not known
- * @param source the node that reads the repository; all others copy it
- * @param promise of the restored data: to an epoch above every one that was ever begun
- * @param gone nodes for which the author stands that they do not run any more
- * @param discard whether old data may be deleted where there is no room for them beside the new
- * @param answer what it waits for, or how it ended; null where there is nothing to say
- * @param detours what was given up by this and earlier ones that are done, the oldest first
+ * @param until the recovery target time; null to recover to the end of the WAL archive
+ * @param timeline the timeline to recover along; 0 for the latest one in the repository
+ * @param replaced the cluster's timeline before the restore; 0 if unknown
+ * @param source the node that restores from the repository; all other nodes are cloned from it
+ * @param promise the promise written to the restored data, for an epoch above every epoch ever
+ *     started
+ * @param gone the nodes that the operator has confirmed to be no longer running
+ * @param discard whether the old data may be deleted if there is not enough free space to keep it
+ *     alongside the restored data
+ * @param answer what the restore is waiting for, or how it ended; null if there is nothing to
+ *     report
+ * @param detours the periods discarded by this and earlier completed restores, oldest first
  */
 public record Restoration(
         String id,
@@ -39,24 +42,27 @@ public record Restoration(
         implements Order {
 
     /**
-     * Says in restored data which order has made them, and in all that is copied from those. It
-     * stands in postgresql.auto.conf, as a promise does.
+     * The setting that records which restore request produced a data directory. Clones of that
+     * directory inherit it. Like the promise, it is stored in postgresql.auto.conf.
      */
     public static final String SETTING = "pgbaton.restored";
 
     /**
-     * Restored epochs begin at a multiple of this: so they are above those, too, that etcd and all
-     * that is left have lost.
+     * The epoch after a restore is rounded up to a multiple of this number, so that it is also
+     * above epochs of which neither etcd nor any surviving node has a record.
      */
     private static final long LEAP = 1000;
 
-    /** How far it is. */
+    /** The state of an in-place restore. */
     public enum State {
-        /** The nodes stop, one of them reads the repository, the others copy it. */
+        /**
+         * The nodes stop, one of them restores from the repository, and the others are cloned from
+         * it.
+         */
         RUNNING,
-        /** Clients write to the restored data. */
+        /** The restore has completed, and clients write to the restored data. */
         DONE,
-        /** The nodes go on with the data that they had. */
+        /** The restore was canceled, and the nodes continue with their previous data. */
         CANCELLED
     }
 
@@ -66,9 +72,10 @@ public record Restoration(
     }
 
     /**
-     * What the restored data promise, so that they obey no decider from before.
+     * Returns the promise to write to the restored data, so that the nodes reject all earlier
+     * deciders.
      *
-     * @param newest the highest epoch that anybody knows of
+     * @param newest the highest known epoch
      */
     public static Promise above(Epoch newest) {
         return new Promise(new Epoch((newest.number() / LEAP + 1) * LEAP), 0);
@@ -85,11 +92,12 @@ public record Restoration(
     }
 
     /**
-     * On which timeline a moment is to be looked for. What was given up is on no newer one.
+     * Returns the timeline on which to find a recovery target time. A period that an earlier
+     * restore discarded is not part of any later timeline.
      *
-     * @param newest the cluster's newest restoration; null: there was none
-     * @param moment null: now
-     * @param sealed the cluster's timeline
+     * @param newest the cluster's latest restore; null if there was none
+     * @param moment the recovery target time; null for the present
+     * @param sealed the cluster's current timeline
      */
     public static int timelineAt(
             @Nullable Restoration newest, @Nullable Instant moment, int sealed) {
@@ -108,8 +116,8 @@ public record Restoration(
     }
 
     /**
-     * This order with more that its author answers for: nodes that do not run any more, and whether
-     * old data may be deleted.
+     * Returns a copy of this request with additional confirmations from the operator: more nodes
+     * that are no longer running, and whether old data may be deleted.
      */
     public Restoration allowing(Set<String> more, boolean deletes) {
         Set<String> all = new TreeSet<>(gone);
@@ -121,7 +129,9 @@ public record Restoration(
         return in(State.CANCELLED, told, gone, discard, detours);
     }
 
-    /** This order once the cluster has gone on with the restored data. */
+    /**
+     * Returns a copy of this request after the cluster has resumed service with the restored data.
+     */
     public Restoration done(String told, Instant now) {
         List<Detour> all = new ArrayList<>(detours);
         if (until != null && replaced > 0) {

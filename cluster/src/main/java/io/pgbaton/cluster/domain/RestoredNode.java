@@ -3,15 +3,15 @@ package io.pgbaton.cluster.domain;
 import java.time.Instant;
 
 /**
- * What a node does for a {@link Restoration}; written on its host, where no server runs on its data
- * then.
+ * One node's progress in a {@link Restoration}. It is written from the node's host while no server
+ * is running on the node's data directory.
  *
- * @param order the restoration's id
- * @param promised the highest promise of the data that it had
- * @param doing for people
- * @param size of the restored data in bytes; 0: it has none yet
- * @param at when it was written: again and again while it works, so that one that has stopped is
- *     told from one that takes long
+ * @param order the ID of the restore request
+ * @param promised the highest promise in the node's previous data
+ * @param doing the current activity, as text for operators
+ * @param size the size of the restored data in bytes; 0 if the node has none yet
+ * @param at when this record was written; it is refreshed during the work, so that a stalled node
+ *     can be distinguished from a slow one
  */
 public record RestoredNode(
         String node,
@@ -22,11 +22,11 @@ public record RestoredNode(
         long size,
         Instant at) {
 
-    /** How far it is. */
+    /** The step that a node has reached in an in-place restore. */
     public enum Step {
-        /** Its server is stopped, and does not start with the old data. */
+        /** The node's server is stopped and will not start with the old data. */
         STOPPED,
-        /** It has the restored data, and starts with them. */
+        /** The node has the restored data and starts with it. */
         READY
     }
 }

@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The present passwords of pgbaton's roles, as PostgreSQL stores them, while a cluster goes back in
- * time: the restored data have older ones, or none.
+ * The current password hashes of pgbaton's roles, kept during an in-place restore because the
+ * restored data has older passwords or none.
  *
- * @param order the restoration's
- * @param byRole whoever's password the decider can read
+ * @param order the ID of the restore request
+ * @param byRole the hash of each role whose password the decider can read
  */
 public record RoleSecrets(String order, Map<String, String> byRole) {
 

@@ -1,6 +1,6 @@
 package io.pgbaton.cluster.domain;
 
-/** What a scheduler runs, one at a time. */
+/** The kinds of job that a backup-scheduler runs, one at a time: backups and restore drills. */
 public enum RunKind {
     BACKUP("backup"),
     DRILL("drill");
@@ -11,7 +11,7 @@ public enum RunKind {
         this.word = word;
     }
 
-    /** As people say it; also a part of its keys. */
+    /** Returns the name of this kind of job, which is used in messages and in etcd keys. */
     public String word() {
         return word;
     }

@@ -7,18 +7,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the deciders of two sites tell each other: one row of each kind in {@code
- * pgbaton.site_note}, written on the primary. So no site needs the other's etcd, or a port. No
- * promotion rests on a note.
+ * A message between the deciders of two sites. Each kind of message is one row in {@code
+ * pgbaton.site_note} on the primary, so neither site needs access to the other's etcd or an
+ * additional port. No promotion depends on such a message.
  */
 public sealed interface SiteNote {
     /**
-     * Of the site that serves.
+     * The state that the active site publishes for the standby site.
      *
-     * @param topology the one that it has sealed
-     * @param astray nodes of the other site that cannot follow with the data they have
-     * @param left where its line leaves the one that the other site served last; null: that never
-     *     served
+     * @param topology the active site's sealed topology
+     * @param astray the nodes of the standby site that cannot replicate with their current data
+     * @param left where the active site's timeline history branches off the one that the other site
+     *     had when it was last active; null if the other site was never active
      */
     record Serving(Topology topology, Map<String, Rejoin.How> astray, @Nullable Fork left)
             implements SiteNote {
@@ -28,12 +28,13 @@ public sealed interface SiteNote {
     }
 
     /**
-     * Of the site that wants the writes.
+     * The standby site's request to become the active site.
      *
-     * @param id that of its order
-     * @param nodes of both sites, as its cluster file has them
-     * @param dryRun whether it only asks what stands against it
-     * @param paused whether its pools have paused: the other site may begin
+     * @param id the ID of the operator's request
+     * @param nodes the nodes of both sites, according to the standby site's cluster file
+     * @param dryRun whether only the pre-flight checks are requested
+     * @param paused whether the standby site's pools have paused, so that the active site may start
+     *     the handover
      */
     record Request(String id, String author, List<String> nodes, boolean dryRun, boolean paused)
             implements SiteNote {
@@ -43,9 +44,9 @@ public sealed interface SiteNote {
     }
 
     /**
-     * Of the site that serves, to a request.
+     * The active site's response to a request for a site switchover.
      *
-     * @param checks what stands for and against it there
+     * @param checks the results of the pre-flight checks at the active site
      */
     record Answer(String id, List<SwitchoverReport.Check> checks) implements SiteNote {
         public Answer {
@@ -53,7 +54,10 @@ public sealed interface SiteNote {
         }
     }
 
-    /** Of the site that follows: what it had for itself when it was replaced. */
+    /**
+     * The standby site's report of the commits that only it had when it was replaced as the active
+     * site.
+     */
     record Lost(List<String> lines) implements SiteNote {
         public Lost {
             lines = List.copyOf(lines);

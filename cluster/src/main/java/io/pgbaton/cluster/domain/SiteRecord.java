@@ -7,29 +7,30 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a site's decider has found out of the two sites, and that its successor and {@code pgbaton
- * node prepare} go by (docs/failover.md, "Two sites").
+ * The state of the two sites as one site's decider has recorded it. Successor deciders and {@code
+ * pgbaton node prepare} base their decisions on it (docs/failover.md, "Two sites").
  *
- * @param replacedIn the newest epoch of the other site that was seen while this one served
- * @param witnesses node to when its server started, as of when this site last knew that it serves:
- *     one that still runs since then shows that the site was not down as a whole
- * @param left node to where the other site has left the line that it may still be on, until it
- *     follows
- * @param astray standbys here that cannot follow the far primary with the data they have
+ * @param replacedIn the latest epoch of the other site that was seen while this site was active
+ * @param witnesses the start time of each node's server, as of when this site last knew that it was
+ *     active; a server that is still running since then proves that the site had no complete outage
+ * @param left for each node that does not replicate from the other site yet, where that site
+ *     branched off the timeline history that the node may still be on
+ * @param astray the local standbys that cannot replicate from the remote primary with their current
+ *     data
  */
 public record SiteRecord(
         Epoch replacedIn,
         Map<String, String> witnesses,
         Map<String, Left> left,
         Map<String, Rejoin.How> astray) {
-    /** Of a site that has found out nothing yet. */
+    /** The record of a site that has not recorded anything yet. */
     public static final SiteRecord NONE = new SiteRecord(Epoch.NONE, Map.of(), Map.of(), Map.of());
 
     /**
-     * Where the other site has left this site's line.
+     * The point at which the other site branched off this site's timeline history.
      *
-     * @param epoch of the other site, in which this one began to follow
-     * @param forced whether this site is not known to have handed the writes over
+     * @param epoch the other site's epoch in which this site became the standby site
+     * @param forced true unless this site is known to have handed over in a planned site switchover
      */
     public record Left(Epoch epoch, Fork fork, boolean forced) {}
 
@@ -47,7 +48,10 @@ public record SiteRecord(
         return new SiteRecord(replacedIn, starts, left, astray);
     }
 
-    /** A node that has not returned from an earlier time is still where it was left then. */
+    /**
+     * Returns a copy of this record with a branch point for the given nodes. A node that has not
+     * rejoined since an earlier change of site keeps its earlier branch point.
+     */
     public SiteRecord leaving(Collection<String> nodes, Left where) {
         Map<String, Left> all = new TreeMap<>(left);
         nodes.forEach(node -> all.putIfAbsent(node, where));
@@ -58,19 +62,28 @@ public record SiteRecord(
         return new SiteRecord(replacedIn, witnesses, left, nodes);
     }
 
-    /** This record once these nodes are on the line that is served. */
+    /**
+     * Returns a copy of this record after the given nodes have rejoined the active site's timeline
+     * history.
+     */
     public SiteRecord returned(Collection<String> nodes) {
         Map<String, Left> away = new TreeMap<>(left);
         away.keySet().removeAll(nodes);
         return new SiteRecord(replacedIn, witnesses, away, astray);
     }
 
-    /** Where the line was left that this node may still be on; empty where it has returned. */
+    /**
+     * Returns where the other site branched off the timeline history that this node may still be
+     * on; empty if the node has rejoined.
+     */
     public Optional<Left> leftBehind(String node) {
         return Optional.ofNullable(left.get(node));
     }
 
-    /** Whether a server that started then has run since this site last knew that it serves. */
+    /**
+     * Returns whether a server with the given start time has been running since this site last knew
+     * that it was active.
+     */
     public boolean isWitness(String node, String started) {
         return started.equals(witnesses.get(node));
     }

@@ -8,13 +8,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Both sites as the decider of one saw them; for people, nothing is decided by it.
+ * The status of both sites as observed by one site's decider. It is for display only, and no
+ * decision depends on it.
  *
- * @param here the site that tells
- * @param role what that does
- * @param otherAnswers whether any node of the other site does
- * @param completeUntil the site that follows has all that was committed until then; null: not known
- * @param lost what a site that was replaced had for itself, and where that is kept; a line each
+ * @param here the reporting site
+ * @param role the role of the reporting site
+ * @param otherAnswers whether any node of the other site responds
+ * @param completeUntil the time up to which the standby site has all commits; null if unknown
+ * @param lost the commits that only a replaced site had, and where they are saved, as lines of text
  */
 public record SiteReport(
         Instant at,
@@ -25,30 +26,40 @@ public record SiteReport(
         @Nullable Instant completeUntil,
         List<NodeLine> nodes,
         List<String> lost) {
-    /** One is written every few seconds: what is older than this tells nothing of the present. */
+    /**
+     * The age at which a report is considered stale. A new one is normally written every few
+     * seconds.
+     */
     private static final Duration HOLDS = Duration.ofSeconds(30);
 
-    /** What a site does. */
+    /** The current role of a site. */
     public enum Role {
-        /** It takes the writes, or is about to. */
+        /** The site is active, or about to become active. */
         SERVES,
         /**
-         * It has handed the writes over, and does not know yet whether the other site has taken
-         * them.
+         * The site has handed over to the other site, and does not know yet whether that site has
+         * become active.
          */
         GIVES,
-        /** It has found out that the other site has taken the writes, and does not follow yet. */
+        /**
+         * The site has detected that the other site has become active, and does not replicate from
+         * it yet.
+         */
         REPLACED,
-        /** Its nodes are standbys of the other site's primary. */
+        /** The site is the standby site: its nodes replicate from the other site's primary. */
         FOLLOWS,
-        /** It was down as a whole, and cannot ask the other site whether that serves. */
+        /**
+         * The site had a complete outage and cannot reach the other site to check whether that one
+         * is active.
+         */
         WAITS
     }
 
     /**
-     * A node of either site.
+     * The status of one node of either site.
      *
-     * @param completeUntil of a standby with data of the site that serves; null: not known
+     * @param completeUntil for a standby that has the active site's data, the time up to which it
+     *     has all commits; null if unknown
      */
     public record NodeLine(
             String node, String site, String state, @Nullable Instant completeUntil) {
@@ -61,19 +72,22 @@ public record SiteReport(
         lost = List.copyOf(lost);
     }
 
-    /** Whether it still tells of the present. */
+    /** Returns whether this report is recent enough to describe the current state. */
     public boolean holds(Instant now) {
         return now.isBefore(at.plus(HOLDS));
     }
 
-    /** How old the data of the site that follows are, at least by this report. */
+    /**
+     * Returns the replication lag of the standby site according to this report. For a stale report,
+     * the lag is counted up to now.
+     */
     public Optional<Duration> behind(Instant now) {
         return Optional.ofNullable(completeUntil)
                 .map(until -> Duration.between(until, holds(now) ? at : now))
                 .map(age -> age.isNegative() ? Duration.ZERO : age);
     }
 
-    /** All of it in a sentence or two. */
+    /** Returns a summary of this report in one or two sentences. */
     public String told(Instant now) {
         if (!holds(now)) {
             return "What the sites do is not known: no failover-coordinator of site %s has told it since %s."
@@ -120,7 +134,10 @@ public record SiteReport(
                                 behind(now).orElseThrow().toSeconds());
     }
 
-    /** Whether nothing about the sites keeps clients here from writing to this primary. */
+    /**
+     * Returns whether the state of the sites allows this site's clients to write to the given
+     * primary.
+     */
     public boolean writable(String primary, Instant now) {
         return role == Role.SERVES
                 || (role == Role.FOLLOWS

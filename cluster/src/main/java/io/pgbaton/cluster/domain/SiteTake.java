@@ -5,13 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That the site whose etcd has this is to serve, and what became of it. A person writes it as
- * {@link State#ASKED}; everything after that is the decider's.
+ * A request to make a site the active one, and its result. It is stored in that site's etcd. An
+ * operator writes it in state {@link State#ASKED}; the decider makes all later changes.
  *
- * @param dryRun only report what stands against it
- * @param force null: the other site hands the writes over, and nothing is lost
- * @param checks what was looked at before anything was touched
- * @param answer how it ended, for people; null until then
+ * @param dryRun whether to only run the pre-flight checks
+ * @param force the options of a forced failover; null for a planned site switchover, which loses no
+ *     data
+ * @param checks the results of the pre-flight checks
+ * @param answer how the request ended, as text for operators; null until then
  */
 public record SiteTake(
         String id,
@@ -23,29 +24,31 @@ public record SiteTake(
         List<SwitchoverReport.Check> checks,
         @Nullable String answer)
         implements Order {
-    /** The check that says what a forced one loses. */
+    /** The name of the pre-flight check that reports the data loss of a forced site failover. */
     public static final String LOST = "lost";
 
     /**
-     * What a person answers for who does not wait for the other site.
+     * The confirmations that an operator gives to force a site failover without the other site's
+     * cooperation.
      *
-     * @param fenced that those of its nodes are off which are silent
+     * @param fenced whether the operator confirms that the other site's unresponsive nodes are
+     *     powered off
      */
     public record Force(String reason, boolean fenced) {}
 
-    /** How far it is. */
+    /** The state of a request to make a site active. */
     public enum State {
-        /** Waits for a decider. */
+        /** The request is waiting for a decider. */
         ASKED,
-        /** The writes are on their way. */
+        /** The site switchover or failover is in progress. */
         RUNNING,
-        /** This site serves. */
+        /** The request has completed, and this site is active. */
         DONE,
-        /** A dry run's end; the checks say whether it could be. */
+        /** The dry run has finished; the checks show whether the request could be executed. */
         CHECKED,
-        /** Nothing was touched. */
+        /** The request was refused, and nothing was changed. */
         REFUSED,
-        /** It began, and the other site has kept the writes. */
+        /** The site switchover started but was rolled back, and the other site remains active. */
         GIVEN_UP
     }
 
@@ -53,7 +56,7 @@ public record SiteTake(
         checks = List.copyOf(checks);
     }
 
-    /** A new one. */
+    /** Creates a new request to make this site active. */
     public static SiteTake ask(
             String id, String author, Instant now, boolean dryRun, @Nullable Force force) {
         return new SiteTake(id, author, now, dryRun, force, State.ASKED, List.of(), null);
@@ -69,13 +72,14 @@ public record SiteTake(
         return state != State.ASKED && state != State.RUNNING;
     }
 
-    /** Whether no check has failed. */
+    /** Returns whether all pre-flight checks have passed. */
     public boolean unopposed() {
         return checks.stream().allMatch(SwitchoverReport.Check::passed);
     }
 
     /**
-     * This order once it was checked: it runs where it is meant to, and nothing stands against it.
+     * Returns a copy of this request with the results of its pre-flight checks. The copy is running
+     * if all checks passed and it is not a dry run.
      */
     public SiteTake checked(List<SwitchoverReport.Check> found) {
         boolean passed = found.stream().allMatch(SwitchoverReport.Check::passed);

@@ -8,31 +8,40 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of {@code synchronous_standby_names}, in the one form that pgbaton writes: {@code ANY n
- * ("a", "b")}. Names are quoted always, so any node name is safe in it.
+ * A value of {@code synchronous_standby_names}, in the only form that pgbaton writes: {@code ANY n
+ * ("a", "b")}. Names are always quoted, so any node name is safe to use.
  */
 public record StandbyNames(String value) {
 
     private static final Pattern NAME = Pattern.compile("\"((?:[^\"]|\"\")*)\"");
     private static final String FENCED = "pgbaton_fenced_";
 
-    /** On a standby: armed before it could ever be promoted (I6). Satisfied by nobody. */
+    /**
+     * The value for standbys, which no node can satisfy. It is set in advance, so that a promoted
+     * standby never acknowledges a commit by itself (I6).
+     */
     public static final StandbyNames NONE = any(1, List.of("pgbaton_none"));
 
-    /** Of a primary whose rule has n = 0: no commit waits. Nowhere else (I6). */
+    /**
+     * The empty value, with which no commit waits for a standby. It is used only on a primary whose
+     * quorum rule has n = 0 (I6).
+     */
     public static final StandbyNames EMPTY = new StandbyNames("");
 
-    /** On a fenced old primary of an epoch: no commit can be acknowledged there. */
+    /**
+     * Returns the value for an old primary that is fenced in the given epoch. No commit can be
+     * acknowledged with it.
+     */
     public static StandbyNames fenced(Epoch epoch) {
         return any(1, List.of(FENCED + epoch));
     }
 
-    /** Whether a setting read from a server is a fenced primary's, of whichever epoch. */
+    /** Returns whether a setting read from a server is that of a fenced primary, in any epoch. */
     public static boolean isFenced(String setting) {
         return setting.contains(FENCED);
     }
 
-    /** {@code ANY n} of these, in their natural order. */
+    /** Returns {@code ANY n} of the given standby names, in sorted order. */
     public static StandbyNames any(int n, Collection<String> names) {
         return new StandbyNames(
                 names.stream()
@@ -41,7 +50,10 @@ public record StandbyNames(String value) {
                         .collect(Collectors.joining(", ", "ANY " + n + " (", ")")));
     }
 
-    /** The standbys that it names; none of pgbaton's own, which stand for nobody. */
+    /**
+     * Returns the standbys listed in this value, without pgbaton's placeholder names, which match
+     * no node.
+     */
     public Set<String> standbys() {
         return NAME.matcher(value)
                 .results()
@@ -50,7 +62,7 @@ public record StandbyNames(String value) {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Whether a setting read from a server has this very value. */
+    /** Returns whether a setting read from a server is exactly this value. */
     public boolean matches(@Nullable String setting) {
         return value.equals(setting);
     }

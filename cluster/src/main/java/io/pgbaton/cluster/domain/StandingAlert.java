@@ -3,13 +3,13 @@ package io.pgbaton.cluster.domain;
 import java.time.Instant;
 
 /**
- * An alert that stands, as the store has it.
+ * A firing alert, as stored in etcd.
  *
- * @param subject what of the cluster it is about: a node's, pool's or the cluster's own name
- * @param alert its stable name, unique together with the subject
+ * @param subject the name of the node, pool or cluster that the alert is about
+ * @param alert the alert's stable name, unique in combination with the subject
  * @param severity {@code info}, {@code warning} or {@code critical}
- * @param runbook the page that says what to do, relative to docs/
- * @param since when it was opened; a change of its text or severity leaves that as it is
+ * @param runbook the page that describes what to do, relative to docs/
+ * @param since when the alert started firing; not affected by later changes to its text or severity
  */
 public record StandingAlert(
         String subject,

@@ -4,11 +4,12 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The primary is suspected: pools pause, bounded, until it clears or a recovery takes over.
+ * A record that the primary is suspected to have failed. Pools pause for a limited time, until the
+ * suspicion is cleared or a recovery starts.
  *
  * @param epoch the epoch whose primary is suspected
- * @param since when the decider wrote it
- * @param vantages who saw it
+ * @param since when the decider wrote the record
+ * @param vantages the vantages that observed the failure
  */
 public record Suspicion(Epoch epoch, String primary, Instant since, List<String> vantages) {
     public Suspicion {

@@ -7,23 +7,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands for and against a switchover, before anything is touched.
+ * The results of a switchover's pre-flight checks, which run before anything is changed.
  *
- * @param from the primary
- * @param to the node that would take the role; null: none can
- * @param checks in the order in which a person would ask
+ * @param from the current primary
+ * @param to the node that would be promoted; null if no node can be
+ * @param checks the checks, in the order in which an operator would review them
  */
 public record SwitchoverReport(String from, @Nullable String to, List<Check> checks) {
 
-    /** The check that says what only the switchover itself shows. */
+    /** The name of a check whose result cannot be known until the switchover actually runs. */
     public static final String UNKNOWN = "not known";
 
     /**
-     * One thing that was looked at.
+     * The result of one pre-flight check.
      *
-     * @param name what, in one or two words
-     * @param passed whether it lets a switchover begin
-     * @param detail what was found
+     * @param name what was checked, in one or two words
+     * @param passed whether the result allows the switchover to start
+     * @param detail what the check found
      */
     public record Check(String name, boolean passed, String detail) {}
 
@@ -31,23 +31,25 @@ public record SwitchoverReport(String from, @Nullable String to, List<Check> che
         checks = List.copyOf(checks);
     }
 
-    /** This report with one more check. */
+    /** Returns a copy of this report with one more check. */
     public SwitchoverReport with(Check check) {
         return new SwitchoverReport(
                 from, to, Stream.concat(checks.stream(), Stream.of(check)).toList());
     }
 
-    /** The checks that failed. */
+    /** Returns the pre-flight checks that failed. */
     public List<Check> objections() {
         return checks.stream().filter(check -> !check.passed()).toList();
     }
 
-    /** Whether something is not known that may stand against it. */
+    /**
+     * Returns whether the report includes a possible problem that could not be checked in advance.
+     */
     public boolean hasUnknown() {
         return checks.stream().anyMatch(check -> check.name().equals(UNKNOWN));
     }
 
-    /** What was found, by the names of these checks. */
+    /** Returns the details of the given checks, keyed by check name. */
     public static SortedMap<String, String> details(List<Check> checks) {
         SortedMap<String, String> details = new TreeMap<>();
         checks.forEach(check -> details.put(check.name(), check.detail()));

@@ -6,21 +6,23 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A planned switchover that was asked for, and what became of it. A person writes it as {@link
- * State#ASKED} and may cancel it as long as it is; everything after that is the decider's.
+ * A request for a planned switchover, and its result. An operator writes it in state {@link
+ * State#ASKED} and may cancel it while it is in that state; the decider makes all later changes.
  *
- * @param id tells one request from the next
- * @param author who asked
- * @param to the node that is to be primary; null: the decider picks one
- * @param notBefore when it is to begin; null: at once
- * @param dryRun only report what stands against it
- * @param asked when it was written
- * @param epoch the epoch that was begun for it; null before
- * @param reason why it was refused, rolled back or cancelled; null where there is nothing to say
- * @param report the pre-flight report, once there is one
- * @param because the verdict that the cluster file's policy asks it for; null: a person asked
- * @param drain how to treat running transactions; null: wait for the coordinator's deadline, and
- *     terminate none. A coordinator that does not know this field drops it, and does just that
+ * @param id the ID that distinguishes this request from others
+ * @param author the user who made the request
+ * @param to the node to promote; null to let the decider choose
+ * @param notBefore the scheduled start time; null to start immediately
+ * @param dryRun whether to only run the pre-flight checks
+ * @param asked when the request was written
+ * @param epoch the epoch that was started for the switchover; null until then
+ * @param reason why the request was refused, rolled back or canceled; null if there is nothing to
+ *     report
+ * @param report the pre-flight report; null until the checks have run
+ * @param because the verdict for which the cluster file's policy requested the switchover; null if
+ *     an operator requested it
+ * @param drain how to treat running transactions; null to wait until the coordinator's deadline and
+ *     terminate none. An older coordinator drops this field, and behaves as if it were null
  */
 public record SwitchoverRequest(
         String id,
@@ -38,47 +40,49 @@ public record SwitchoverRequest(
         implements Order {
 
     /**
-     * How a switchover treats the transactions that run on the primary.
+     * The options for transactions that are running on the primary when a switchover starts.
      *
      * @param timeoutMillis how long to wait for them, once before the pools pause and once after
-     * @param terminate whether to terminate the sessions that remain, instead of giving up
+     * @param terminate whether to terminate the remaining sessions instead of aborting the
+     *     switchover
      */
     public record Drain(long timeoutMillis, boolean terminate) {
 
-        /** The timeout as a duration. */
+        /** Returns the timeout as a duration. */
         public Duration timeout() {
             return Duration.ofMillis(timeoutMillis);
         }
     }
 
-    /** How far it is. */
+    /** The state of a switchover request. */
     public enum State {
-        /** Waits for a decider, or for its time. */
+        /** The request is waiting for a decider, or for its scheduled time. */
         ASKED,
-        /** An epoch was begun for it. */
+        /** The switchover is in progress in a new epoch. */
         RUNNING,
-        /** The node that was asked for is primary. */
+        /** The switchover has completed, and the requested node is the primary. */
         DONE,
-        /** A dry run's end; the report says whether it could be. */
+        /** The dry run has finished; the report shows whether the switchover is possible. */
         CHECKED,
-        /** Nothing was touched. */
+        /** The request was refused, and nothing was changed. */
         REFUSED,
-        /** The old primary takes the writes again. */
+        /** The switchover was rolled back, and the old primary accepts writes again. */
         ROLLED_BACK,
         /**
-         * It began, and in the end a third node took the role: the primary or the chosen one died.
+         * The switchover started, but a third node became the primary, because the old primary or
+         * the candidate failed.
          */
         OVERTAKEN,
-        /** Taken back before it began. */
+        /** The request was canceled before it started. */
         CANCELLED;
 
-        /** Whether nothing more will come of it. */
+        /** Returns whether this is a final state. */
         public boolean over() {
             return this != ASKED && this != RUNNING;
         }
     }
 
-    /** A new request. */
+    /** Creates a new switchover request from an operator. */
     public static SwitchoverRequest ask(
             String id,
             String author,
@@ -91,9 +95,11 @@ public record SwitchoverRequest(
     }
 
     /**
-     * A new request that nobody but the decider makes, where the cluster file says so.
+     * Creates a request that the decider makes itself, because the cluster file's policy calls for
+     * a switchover.
      *
-     * @param verdict what is held of the primary; it begins only while that is so
+     * @param verdict the current verdict on the primary; the switchover starts only while that
+     *     verdict holds
      */
     public static SwitchoverRequest byPolicy(String id, String verdict, Instant now) {
         return new SwitchoverRequest(
@@ -111,14 +117,20 @@ public record SwitchoverRequest(
                 null);
     }
 
-    /** This request with options for running transactions; null: none. */
+    /**
+     * Returns a copy of this request with the given options for running transactions, or with none
+     * if null.
+     */
     public SwitchoverRequest draining(@Nullable Drain options) {
         return new SwitchoverRequest(
                 id, author, to, notBefore, dryRun, asked, state, epoch, reason, report, because,
                 options);
     }
 
-    /** A request that waits for transactions has its report, and can still be cancelled. */
+    /**
+     * Returns whether the decider has picked up the request. This includes a request that has its
+     * pre-flight report and is waiting for transactions to end, which can still be canceled.
+     */
     @Override
     public boolean tried() {
         return !waiting() || report != null;
@@ -134,7 +146,7 @@ public record SwitchoverRequest(
         return state.over();
     }
 
-    /** Whether its time has come. */
+    /** Returns whether the request is waiting and its scheduled time, if any, has arrived. */
     public boolean due(Instant now) {
         return state == State.ASKED && (notBefore == null || !now.isBefore(notBefore));
     }
@@ -146,19 +158,22 @@ public record SwitchoverRequest(
         return state == State.ASKED && now.isAfter(from.plus(EXPIRES).plus(waited));
     }
 
-    /** This request after its pre-flight checks, while it waits for transactions to end. */
+    /**
+     * Returns a copy of this request that has passed its pre-flight checks and is waiting for
+     * transactions to end.
+     */
     public SwitchoverRequest waitingForTransactions(SwitchoverReport preflight) {
         check(State.ASKED);
         return with(State.ASKED, null, null, preflight);
     }
 
-    /** This request in the epoch that was begun for it. */
+    /** Returns a copy of this request that is running in the given epoch. */
     public SwitchoverRequest running(Epoch begun, SwitchoverReport preflight) {
         check(State.ASKED);
         return with(State.RUNNING, begun, null, preflight);
     }
 
-    /** This request, answered before anything was touched. */
+    /** Returns a copy of this request that has ended before anything was changed. */
     public SwitchoverRequest answered(
             State end, @Nullable String why, @Nullable SwitchoverReport preflight) {
         check(State.ASKED);
@@ -166,10 +181,10 @@ public record SwitchoverRequest(
     }
 
     /**
-     * This request at the end of what was begun for it.
+     * Returns a copy of this request with its final result.
      *
-     * @param sealed what is sealed now that no journal is open any more
-     * @param givenUpFor why it was given up, if it was
+     * @param sealed the sealed topology, now that no journal is open
+     * @param givenUpFor why the switchover was aborted; null if it was not
      */
     public SwitchoverRequest ended(Topology sealed, @Nullable String givenUpFor) {
         check(State.RUNNING);

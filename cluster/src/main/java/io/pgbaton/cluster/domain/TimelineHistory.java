@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where each earlier timeline ended (the history file, as {@code TIMELINE_HISTORY} answers it).
+ * The content of a timeline history file, as returned by {@code TIMELINE_HISTORY}: the LSN at which
+ * each ancestor timeline ended.
  *
- * @param timeline the timeline that the history leads to; timeline 1 has no switches
- * @param switches in the order of the log
+ * @param timeline the timeline that this history belongs to; timeline 1 has no switches
+ * @param switches the timeline switches, in WAL order
  */
 public record TimelineHistory(int timeline, List<Switch> switches) {
 
-    /** The log went over to the next timeline here. */
+    /** The LSN at which a timeline ended and the next one began. */
     public record Switch(int timeline, Lsn at) {}
 
     public TimelineHistory {
@@ -20,8 +21,8 @@ public record TimelineHistory(int timeline, List<Switch> switches) {
     }
 
     /**
-     * Reads the file's text: {@code <timeline> <tab> <LSN> <tab> <reason>} a line, {@code #}
-     * comments.
+     * Parses a timeline history file. Each line is {@code <timeline> <tab> <LSN> <tab> <reason>},
+     * or a comment that starts with {@code #}.
      *
      * @throws IllegalArgumentException for any other line
      */
@@ -41,15 +42,18 @@ public record TimelineHistory(int timeline, List<Switch> switches) {
         return new TimelineHistory(timeline, switches);
     }
 
-    /** Where the given timeline was left, if this history left it. */
+    /**
+     * Returns the LSN at which this history switched away from the given timeline; empty if it did
+     * not.
+     */
     public Optional<Lsn> leftAt(int ancestor) {
         return switches.stream().filter(s -> s.timeline() == ancestor).map(Switch::at).findFirst();
     }
 
     /**
-     * Whether a log that ends at this timeline and position is a prefix of this one <em>by
-     * numbers</em>. Two nodes can own the same timeline number [V11]: numbers alone never prove one
-     * line (I13).
+     * Returns whether WAL that ends at the given timeline and LSN is a prefix of this history,
+     * <em>judging by the numbers only</em>. Two nodes can each create a timeline with the same
+     * number [V11], so the numbers alone never prove that they share a history (I13).
      */
     public boolean reaches(int ancestor, Lsn end) {
         if (ancestor == timeline) {

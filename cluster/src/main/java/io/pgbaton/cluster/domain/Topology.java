@@ -7,15 +7,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster's truth, as it stands in the store: who takes the writes, and whose word counts.
+ * The authoritative state of a cluster in etcd: which node is the primary, and which standbys must
+ * acknowledge its commits.
  *
- * @param epoch the newest sealed epoch
- * @param primary the node that takes writes
- * @param rule the durability rule in force
- * @param pending a rule that is being changed to; counts as well until it is confirmed (I2)
+ * @param epoch the latest sealed epoch
+ * @param primary the node that accepts writes
+ * @param rule the current quorum rule
+ * @param pending the quorum rule that is being introduced, if any; a recovery must also satisfy it
+ *     until the change is confirmed (I2)
  * @param timeline the primary's timeline
  * @param since when the epoch was sealed
- * @param why what led to it
+ * @param why the reason for this topology
  */
 public record Topology(
         Epoch epoch,
@@ -26,24 +28,26 @@ public record Topology(
         Instant since,
         String why) {
 
-    /** The rules that a recovery must satisfy on account of this topology. */
+    /**
+     * Returns the current quorum rule and the pending one, if any. A recovery must satisfy both.
+     */
     public List<DurabilityRule> rules() {
         return pending == null ? List.of(rule) : List.of(rule, pending);
     }
 
-    /** Whoever one of these rules names. */
+    /** Returns the voters of the current and the pending quorum rule. */
     public SortedSet<String> voters() {
         SortedSet<String> voters = new TreeSet<>();
         rules().forEach(each -> voters.addAll(each.voters()));
         return voters;
     }
 
-    /** This topology with a rule that is being changed to, or none. */
+    /** Returns a copy of this topology with the given pending quorum rule, or with none if null. */
     public Topology withPending(@Nullable DurabilityRule next) {
         return new Topology(epoch, primary, rule, next, timeline, since, why);
     }
 
-    /** This topology with another rule in force, and none pending. */
+    /** Returns a copy of this topology with a new current quorum rule and no pending one. */
     public Topology withRule(DurabilityRule next, String reason) {
         return new Topology(epoch, primary, next, null, timeline, since, reason);
     }

@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * How the newest rehearsal of a {@link MajorUpgrade} went.
+ * The result of the latest rehearsal of a {@link MajorUpgrade}.
  *
- * @param author who ran it
- * @param to the major version that the schema was taken to
- * @param found what it stumbled over, in PostgreSQL's words
+ * @param author the user who ran the rehearsal
+ * @param to the major version to which the schema was upgraded
+ * @param found the problems found, as PostgreSQL reported them
  */
 public record UpgradeRehearsal(String author, Instant at, int to, List<String> found) {
 

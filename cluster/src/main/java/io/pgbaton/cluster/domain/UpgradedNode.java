@@ -4,14 +4,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node does for a {@link MajorUpgrade}; written on its host before its server starts.
+ * One node's progress in a {@link MajorUpgrade}. It is written from the node's host before its
+ * server starts.
  *
- * @param order the upgrade's id
- * @param copy tells the base backup that it has from earlier ones; null: it has none yet
- * @param doing for people
- * @param percent how much of the base backup that it takes is there; null: it takes none, or nobody
- *     knows
- * @param at when it was written: again and again while it works
+ * @param order the ID of the upgrade request
+ * @param copy the ID that distinguishes the node's base backup from earlier ones; null if it has
+ *     none yet
+ * @param doing the current activity, as text for operators
+ * @param percent the progress of the running base backup; null if none is running or the progress
+ *     is unknown
+ * @param at when this record was written; it is refreshed during the work
  */
 public record UpgradedNode(
         String node,
@@ -22,22 +24,22 @@ public record UpgradedNode(
         @Nullable Integer percent,
         Instant at) {
 
-    /** What it is doing begins so while something stands against that. */
+    /** The prefix of {@code doing} while the node is blocked. */
     public static final String STUCK = "cannot go on: ";
 
-    /** How far it is. */
+    /** The step that a node has reached in a major version upgrade. */
     public enum Step {
-        /** Its server is stopped. */
+        /** The node's server is stopped. */
         WORKING,
-        /** It has a copy, and waits for the slots that go with it. */
+        /** The node has a base backup and is waiting for the matching replication slots. */
         COPIED,
-        /** It has the new version's data, and starts with them. */
+        /** The node has the new version's data directory and starts with it. */
         READY,
-        /** Its data are deleted. */
+        /** The node's data directory has been deleted. */
         REMOVED
     }
 
-    /** Whether something stands against what it does. */
+    /** Returns whether the node is blocked and cannot continue its current activity. */
     public boolean stuck() {
         return doing.startsWith(STUCK);
     }

@@ -1,6 +1,6 @@
 /**
- * What a cluster is, as values: LSN, timeline, epoch, promise, durability rule, topology, journal.
- * Pure: no I/O, no framework.
+ * The value types that describe a cluster: LSN, timeline, epoch, promise, quorum rule, topology and
+ * journal. They perform no I/O and depend on no framework.
  */
 @NullMarked
 package io.pgbaton.cluster.domain;

@@ -8,8 +8,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * Measures a document as if each alias were replaced by its anchor's value. The readers check a
- * value once for each alias, so this size, not the file's, decides how long they take.
+ * Measures a YAML document as if each alias were replaced by its anchor's value. The readers
+ * validate a value once for each alias, so their running time depends on this size rather than on
+ * the size of the file.
  */
 final class AliasExpansion {
 
@@ -20,7 +21,10 @@ final class AliasExpansion {
         this.limit = limit;
     }
 
-    /** Whether it has more characters than the limit. A value inside itself counts once. */
+    /**
+     * Returns whether the expanded document has more characters than the limit. A value that
+     * contains itself is counted once.
+     */
     static boolean exceeds(Node root, long limit) {
         return new AliasExpansion(limit).size(root) > limit;
     }

@@ -4,17 +4,17 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which backups are taken of a cluster, where they go, and how many are kept.
+ * A cluster's backup configuration: which backups are taken, where they are stored, and how many
+ * are kept.
  *
- * @param repository the tool's own configuration file, which says where the repository is; on the
- *     hosts of the schedulers, and where somebody restores
- * @param stanza what the repository calls this cluster; only pgBackRest asks for it
- * @param schedule when a full backup is due
- * @param incremental when one is due that has only what is new since the last; null: only when
- *     somebody asks for it
- * @param from whose files are copied
- * @param drills when a restore is tried; null: only when somebody asks for it
- * @param keep how many full backups are kept, with the WAL since the oldest of them
+ * @param repository the backup tool's own configuration file, which defines the repository; it must
+ *     exist on the backup-schedulers' hosts and on any host that restores
+ * @param stanza the cluster's name in the repository; used only by pgBackRest
+ * @param schedule the schedule for full backups
+ * @param incremental the schedule for incremental backups; null to take them only on request
+ * @param from the node whose files are copied
+ * @param drills the schedule for restore drills; null to run them only on request
+ * @param keep the number of full backups to retain, along with the WAL since the oldest of them
  */
 public record Backup(
         Engine engine,
@@ -26,16 +26,16 @@ public record Backup(
         @Nullable Schedule drills,
         int keep) {
 
-    /** What takes them. */
+    /** The tool that takes the backups. */
     public enum Engine {
         PGBACKREST,
         WAL_G
     }
 
-    /** Whose files a backup has. */
+    /** The node from which a backup is taken. */
     public enum Source {
         PRIMARY,
-        /** A standby that can be spared; the primary where there is none. */
+        /** A standby that can be spared for the backup, or the primary if there is none. */
         STANDBY
     }
 }

@@ -34,8 +34,9 @@ final class BackupReader {
     private BackupReader() {}
 
     /**
-     * The section; null where it is left out, and where it names a tool of a later version: this
-     * one leaves its backups alone.
+     * Reads the backup configuration. Returns null if the section is absent, or if a stored file
+     * names a backup tool that only a later version supports; this version then takes no backups of
+     * the cluster.
      */
     static @Nullable Backup read(Section spec, String cluster) {
         Section section = spec.optionalSection("backup");
@@ -70,7 +71,10 @@ final class BackupReader {
         return backup;
     }
 
-    /** WAL-G copies over the replication protocol, which sends a whole primary. */
+    /**
+     * Rejects the options that WAL-G cannot support. It copies over the replication protocol, which
+     * sends a full backup of the primary.
+     */
     private static void refuseWhatNeedsFiles(Section section) {
         section.foreign(
                 "incremental",

@@ -13,14 +13,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster as people declare it; see docs/cluster-file.md for every key. Made by {@link
- * ClusterSpecReader} only, which refuses what is wrong with the line and the reason.
+ * The content of a cluster file; docs/cluster-file.md describes every key. Created only by {@link
+ * ClusterSpecReader}, which rejects invalid input with the line number and the reason.
  *
  * @param name the cluster's name, {@code [a-z0-9]([a-z0-9-]*[a-z0-9])?}
- * @param patroni where Patroni keeps what it knows; null with every other engine
- * @param backup null: pgbaton takes no backups of it
- * @param reads whom the door for reads leads to
- * @param sites null: there is one; else {@code nodes} and {@code pools} are those of the site here
+ * @param patroni the location of Patroni's keys and the access to its API; null with any other
+ *     engine
+ * @param backup the backup configuration; null if pgbaton takes no backups
+ * @param reads which nodes the read-only endpoint routes to
+ * @param sites the two sites, or null if there is only one; with two sites, {@code nodes} and
+ *     {@code pools} contain only those of the local site
  * @param allowedDifferences names of intended differences between the primary and its standbys,
  *     which are not reported
  */
@@ -41,7 +43,7 @@ public record ClusterSpec(
         @Nullable Sites sites,
         List<String> allowedDifferences) {
 
-    /** Over plain streaming replication, without backups. */
+    /** Creates the specification of a cluster with plain streaming replication and no backups. */
     public ClusterSpec(
             String name,
             Engine engine,
@@ -71,7 +73,7 @@ public record ClusterSpec(
                 List.of());
     }
 
-    /** Who promotes. */
+    /** The software that performs failovers: pgbaton itself ({@code STREAMING}) or Patroni. */
     public enum Engine {
         STREAMING(false),
         PATRONI(true);
@@ -82,7 +84,10 @@ public record ClusterSpec(
             this.findsNodes = findsNodes;
         }
 
-        /** Whether it says itself which nodes there are, and the cluster file does not. */
+        /**
+         * Returns whether the nodes are discovered from the engine instead of being listed in the
+         * cluster file.
+         */
         public boolean findsNodes() {
             return findsNodes;
         }
@@ -91,8 +96,9 @@ public record ClusterSpec(
     /**
      * A database server.
      *
-     * @param priority the greater is preferred among candidates that are equally far
-     * @param promotable false: never made primary
+     * @param priority the promotion priority; among candidates with the same WAL position, the
+     *     higher one is preferred
+     * @param promotable false if the node must never be promoted
      */
     public record Node(
             String name, String host, int port, String region, int priority, boolean promotable) {
@@ -101,7 +107,7 @@ public record ClusterSpec(
             return new NodeAddress(name, host, port);
         }
 
-        /** {@code host:port}. */
+        /** Returns the node's {@code host:port}. */
         public String endpoint() {
             return ServerAddress.endpoint(host, port);
         }
@@ -112,64 +118,71 @@ public record ClusterSpec(
         }
     }
 
-    /** The three roles; see docs/privileges.md. */
+    /** The three PostgreSQL roles that pgbaton uses; see docs/privileges.md. */
     public record Credentials(Role control, Role monitor, Replication replication) {}
 
     /**
      * A role that pgbaton's services log in with.
      *
-     * @param passwordFile its password is read from there (mode 0600 or stricter)
+     * @param passwordFile the file with the role's password (mode 0600 or stricter)
      */
     public record Role(String user, Path passwordFile, Encryption encryption) {
 
-        /** One whose connections are encrypted where a server takes nothing else. */
+        /** Creates a role whose connections are encrypted only if the server requires it. */
         public Role(String user, Path passwordFile) {
             this(user, passwordFile, Encryption.WHERE_DEMANDED);
         }
     }
 
     /**
-     * The role that standbys stream with.
+     * The role that standbys use for streaming replication.
      *
      * @param passFile a .pgpass file on the <em>database</em> hosts
-     * @param options further ones of libpq, by name; their files lie on the database hosts, too
+     * @param options additional libpq connection parameters by name; the files that they name are
+     *     also on the database hosts
      */
     public record Replication(String user, Path passFile, Map<String, String> options) {
 
-        /** Without further options. */
+        /** Creates a replication role without additional connection parameters. */
         public Replication(String user, Path passFile) {
             this(user, passFile, Map.of());
         }
     }
 
     /**
-     * Whose acknowledgement a commit waits for.
+     * The settings for synchronous replication.
      *
-     * @param synchronousStandbys n of {@code ANY n}
-     * @param shrinkAfter a voter that is gone for longer is dropped from the rule
-     * @param whenShort what to do when fewer than one voter is left
+     * @param synchronousStandbys how many standbys must acknowledge a commit, the n of {@code ANY
+     *     n}
+     * @param shrinkAfter how long a voter may be down before it is removed from the quorum rule
+     * @param whenShort what to do when too few voters remain
      */
     public record Durability(int synchronousStandbys, Duration shrinkAfter, WhenShort whenShort) {}
 
-    /** Without any voter: block the writes, or go on without durability beyond the primary. */
+    /**
+     * The reaction when too few voters remain: block writes, or continue with fewer synchronous
+     * standbys, possibly none.
+     */
     public enum WhenShort {
         BLOCK,
         DEGRADE
     }
 
     /**
-     * How and when to fail over; see docs/failover.md.
+     * The settings for failure detection and automatic failover; see docs/failover.md.
      *
-     * @param vantages the monitors whose majority convicts
-     * @param refusedGap between the two refusals that a vantage must see
-     * @param silence how long a majority must be silent
-     * @param restartGrace how long a restart in place is waited for
-     * @param blockAfter no second automatic failover within this time of one
-     * @param maxLagBytes bound of what may be lost where nothing is synchronous
-     * @param region where an automatic failover may go
-     * @param onDiskFull what is done about a primary that has no room to write to
-     * @param onReadOnly what is done about a primary that refuses to write
-     * @param noLogins how long a primary may leave new logins unanswered; zero: it is only told
+     * @param vantages the health-monitor locations, of which a majority must agree that the primary
+     *     has failed
+     * @param refusedGap the minimum time between the two refused connections that a vantage must
+     *     see
+     * @param silence how long the primary must be unresponsive to a majority of the vantages
+     * @param restartGrace how long to wait for a primary that is restarting
+     * @param blockAfter how long after an automatic failover the next one is blocked
+     * @param maxLagBytes the maximum acceptable data loss while replication is asynchronous
+     * @param region the regions in which an automatic failover may promote a node
+     * @param onDiskFull the reaction to a primary whose disk is full
+     * @param onReadOnly the reaction to a primary that rejects writes
+     * @param noLogins how long a primary may leave new connections unanswered; zero to only alert
      */
     public record Failover(
             Mode mode,
@@ -187,7 +200,10 @@ public record ClusterSpec(
         /** The default of {@link #noLogins}. */
         static final Duration NO_LOGINS = Duration.ofSeconds(30);
 
-        /** To any region; a primary that cannot write is told to a person. */
+        /**
+         * Creates failover settings that allow any region and only raise an alert if the primary
+         * cannot write.
+         */
         public Failover(
                 Mode mode,
                 List<String> vantages,
@@ -210,41 +226,56 @@ public record ClusterSpec(
                     NO_LOGINS);
         }
 
-        /** How many vantages are a majority of those that are named. */
+        /** Returns how many of the configured vantages form a majority. */
         public int majority() {
             return vantages.size() / 2 + 1;
         }
     }
 
-    /** Whether pgbaton acts, waits for a person, or only tells. */
+    /**
+     * The failover mode: pgbaton fails over automatically, waits for an operator, or only reports
+     * what it would do.
+     */
     public enum Mode {
         AUTOMATIC,
         MANUAL,
         ADVISE
     }
 
-    /** Which regions an automatic failover may choose from; a person may choose from all. */
+    /**
+     * The regions in which an automatic failover may choose the new primary. An operator may choose
+     * from all regions.
+     */
     public enum Region {
         ANY,
-        /** The old primary's own. */
+        /** Only the old primary's region. */
         SAME
     }
 
-    /** What is done about a primary that answers and cannot write. */
+    /** The reaction to a primary that responds but cannot write. */
     public enum Reaction {
-        /** A person is called. */
+        /** Raises an alert. */
         ALERT,
-        /** That, and a planned switchover is begun, as if somebody had asked for it. */
+        /** Raises an alert and starts a planned switchover, as if an operator had requested it. */
         SWITCHOVER
     }
 
-    /** A command with {@code {host}} and {@code {node}} replaced, no shell. */
+    /**
+     * A command that is run without a shell, after {@code {host}} and {@code {node}} have been
+     * substituted.
+     */
     public record Command(List<String> command, Duration timeout) {}
 
-    /** Whether a base backup may replace a node's data without asking. */
+    /**
+     * The setting that determines whether a base backup may replace a node's data without an
+     * operator's approval.
+     */
     public record Rejoin(Reclone reclone) {}
 
-    /** See {@link Rejoin}. */
+    /**
+     * The choice between asking an operator before a reclone and recloning automatically; see
+     * {@link Rejoin}.
+     */
     public enum Reclone {
         ASK,
         AUTOMATIC
@@ -253,13 +284,14 @@ public record ClusterSpec(
     /**
      * A connection pool.
      *
-     * @param admin {@code host:port} of its admin console; with pgpool-II, of PCP
-     * @param databases the pool's databases that this cluster serves
-     * @param route what it leads to
-     * @param fragment PgBouncer: the %include file that the configurator writes; null with others
-     * @param credentials the console's user
-     * @param via the pool that it leads to in the place of a node; null: none
-     * @param port where its clients connect, on the console's host
+     * @param admin {@code host:port} of the admin console; for pgpool-II, of PCP
+     * @param databases the pool's databases that belong to this cluster
+     * @param route the nodes that the pool routes to
+     * @param fragment for PgBouncer, the %include file that the pool-configurator writes; null for
+     *     other pool types
+     * @param credentials the user of the admin console
+     * @param via the pool that this one routes to instead of a node; null if there is none
+     * @param port the port for clients, on the host of the admin console
      */
     public record Pool(
             String name,
@@ -272,7 +304,7 @@ public record ClusterSpec(
             @Nullable String via,
             int port) {
 
-        /** A PgBouncer that leads to the nodes themselves. */
+        /** Creates a PgBouncer pool that routes directly to the nodes. */
         public Pool(
                 String name,
                 PoolType type,
@@ -293,31 +325,32 @@ public record ClusterSpec(
                     ServerAddress.parse(admin).port());
         }
 
-        /** The host of its console and of its clients' port. */
+        /** Returns the host of the pool's admin console and client port. */
         public String host() {
             return ServerAddress.parse(admin).host();
         }
 
-        /** The port of its console. */
+        /** Returns the port of the pool's admin console. */
         public int adminPort() {
             return ServerAddress.parse(admin).port();
         }
 
-        /** {@code host:port} where its clients connect. */
+        /** Returns the {@code host:port} that the pool's clients connect to. */
         public String endpoint() {
             return ServerAddress.endpoint(host(), port);
         }
 
         /**
-         * Whether its clients queue while the write role moves, so that a planned switchover waits
-         * for them: the pool can, and pgbaton keeps it.
+         * Returns whether the pool queues its clients during a failover or switchover, so that a
+         * planned switchover waits for it to pause. This requires a pool type that can queue
+         * clients, and a pool that pgbaton manages.
          */
         public boolean queues() {
             return type.queues() && credentials != null;
         }
     }
 
-    /** What software a pool is. */
+    /** The connection pooling software. */
     public enum PoolType {
         PGBOUNCER(true, true),
         PGPOOL(false, false);
@@ -330,23 +363,29 @@ public record ClusterSpec(
             this.shared = shared;
         }
 
-        /** Whether its clients can be made to wait without an error. */
+        /** Returns whether this type of pool can make its clients wait without returning errors. */
         public boolean queues() {
             return queues;
         }
 
-        /** Whether clusters can share one, each with databases of its own. */
+        /**
+         * Returns whether several clusters can share one pool of this type, each with its own
+         * databases.
+         */
         public boolean shared() {
             return shared;
         }
     }
 
-    /** Which nodes a pool leads to. */
+    /** The nodes that a pool routes to. */
     public enum Route {
         PRIMARY
     }
 
-    /** This cluster with other nodes: Patroni's members change without a new cluster file. */
+    /**
+     * Returns a copy of this cluster with other nodes. Patroni's members can change without a new
+     * cluster file.
+     */
     public ClusterSpec withNodes(List<Node> members) {
         return at(sites, members, pools);
     }
@@ -358,7 +397,7 @@ public record ClusterSpec(
         return at(both, nodes.stream().map(change).toList(), pools);
     }
 
-    /** This cluster as a site sees it, which has these nodes and pools. */
+    /** Returns a copy of this cluster as seen from a site that has the given nodes and pools. */
     ClusterSpec at(@Nullable Sites both, List<Node> members, List<Pool> own) {
         return new ClusterSpec(
                 name,
@@ -378,42 +417,45 @@ public record ClusterSpec(
                 allowedDifferences);
     }
 
-    /** The nodes of the other site: they never vote here, and nothing waits for them. */
+    /**
+     * Returns the nodes of the other site. They are never voters at this site, and nothing waits
+     * for them.
+     */
     public List<Node> farNodes() {
         return sites == null ? List.of() : sites.far();
     }
 
-    /** The nodes of both sites, those here first. */
+    /** Returns the nodes of both sites, starting with the local ones. */
     public List<Node> allNodes() {
         return sites == null ? nodes : Stream.concat(nodes.stream(), sites.far().stream()).toList();
     }
 
-    /** Whether the node of that name is at the other site. */
+    /** Returns whether the named node is at the other site. */
     public boolean isFar(String node) {
         return farNodes().stream().anyMatch(far -> far.name().equals(node));
     }
 
-    /** The pool of that name. */
+    /** Returns the pool with the given name, if there is one. */
     public Optional<Pool> pool(String pool) {
         return pools.stream().filter(p -> p.name().equals(pool)).findFirst();
     }
 
-    /** The node of that name, at either site. */
+    /** Returns the node with the given name at either site, if there is one. */
     public Optional<Node> node(String node) {
         return allNodes().stream().filter(n -> n.name().equals(node)).findFirst();
     }
 
     /**
-     * The node of that name.
+     * Returns the node with the given name.
      *
-     * @throws IllegalArgumentException when the spec has none
+     * @throws IllegalArgumentException if the cluster has no such node
      */
     public Node nodeOrThrow(String node) {
         return node(node)
                 .orElseThrow(() -> new IllegalArgumentException(name + " has no node " + node));
     }
 
-    /** The first epoch above another that may be begun here. */
+    /** Returns the lowest epoch above the given one that this site may start. */
     public Epoch epochAfter(Epoch epoch) {
         return sites == null ? epoch.next() : sites.after(epoch);
     }

@@ -13,12 +13,16 @@ import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
 
 /**
- * Reads a cluster file, strictly: whatever is unknown, missing, doubled or impossible is refused,
- * all of it at once and each with its line. Opens no file and asks no server.
+ * Parses and strictly validates a cluster file. All unknown, missing, duplicate and impossible
+ * entries are reported together, each with its line number. The reader opens no files and contacts
+ * no servers.
  */
 public final class ClusterSpecReader {
 
-    /** In characters; etcd takes values of 1.5 MB at most, less what stands around them. */
+    /**
+     * The maximum length of a cluster file in characters. etcd accepts values of at most 1.5 MB,
+     * less the overhead around them.
+     */
     static final int LONGEST = 500_000;
 
     private static final ScalarReader<String> DIFFERENCE =
@@ -33,22 +37,22 @@ public final class ClusterSpecReader {
     }
 
     /**
-     * Reads the text of a cluster file.
+     * Parses the text of a cluster file.
      *
-     * @param source what the file is called in messages
-     * @throws InvalidSpec with everything that is wrong with it
+     * @param source the name of the file in messages
+     * @throws InvalidSpec if the file is invalid; the exception lists all problems
      */
     public static ClusterSpec read(String yaml, String source) throws InvalidSpec {
         return read(yaml, new Problems(source, false));
     }
 
     /**
-     * Reads a cluster file that stands in the store, where {@link #read} of this or of a later
-     * version has accepted it: sections, keys and types of pools that are not known here are passed
-     * over.
+     * Parses a cluster file stored in etcd, which {@link #read} of this or a later version has
+     * already accepted. Sections, keys and pool types that this version does not know are ignored.
      *
-     * @throws UnknownEngine when this version has nothing to do with the cluster
-     * @throws InvalidSpec when it does not read all the same
+     * @throws UnknownEngine if this version does not support the cluster's engine, and must not
+     *     manage it
+     * @throws InvalidSpec if the file is invalid nevertheless
      */
     public static ClusterSpec stored(String yaml) throws InvalidSpec {
         return read(yaml, new Problems("the stored cluster file", true));
@@ -66,7 +70,10 @@ public final class ClusterSpecReader {
         return spec;
     }
 
-    /** The file's structure; null where it has none, and that was told. */
+    /**
+     * Parses the text into a YAML tree. Returns null if the text is empty, or after reporting a
+     * problem that prevents parsing.
+     */
     static @Nullable Node compose(String yaml, Problems problems) {
         if (yaml.length() > LONGEST) {
             problems.add(1, "", "has more than " + LONGEST + " characters, too many to be stored");

@@ -7,7 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code spec.fence} and {@code spec.restart}: what is run for one node. */
+/**
+ * Reads {@code spec.fence} and {@code spec.restart}, the commands that fence or restart one node.
+ */
 final class CommandReader {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\s*([A-Za-z0-9_.-]+)\\s*}");
@@ -15,10 +17,10 @@ final class CommandReader {
     private CommandReader() {}
 
     /**
-     * The command; null where the section is left out.
+     * Reads one command; returns null if its section is absent.
      *
-     * @param timeout where the section names none
-     * @param longest that it may name
+     * @param timeout the default timeout
+     * @param longest the maximum timeout that the section may set
      */
     static ClusterSpec.@Nullable Command read(
             Section spec, String key, Duration timeout, Duration longest) {
@@ -52,7 +54,10 @@ final class CommandReader {
         }
     }
 
-    /** One that has none does the same thing to the same machine, whichever node is meant. */
+    /**
+     * Checks that a command has a placeholder, and only known ones. Without a placeholder it would
+     * act on the same machine for every node.
+     */
     private static void checkPlaceholders(List<String> words, Section section) {
         boolean told = false;
         for (String word : words) {

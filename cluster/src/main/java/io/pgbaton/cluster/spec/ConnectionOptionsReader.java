@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Reads a role's {@code options}, which are called as in libpq's connection strings. */
+/** Reads a role's {@code options}, which have the same names as libpq's connection parameters. */
 final class ConnectionOptionsReader {
 
     private static final String KEY = "options";
@@ -30,7 +30,10 @@ final class ConnectionOptionsReader {
                                                                             Collectors.joining(
                                                                                     " or "))));
 
-    /** What a standby may be told beside what pgbaton itself writes. */
+    /**
+     * The connection parameters that may be set for standbys in addition to those that pgbaton
+     * writes itself.
+     */
     private static final Set<String> OF_STANDBYS =
             Set.of(
                     "channel_binding",
@@ -55,7 +58,7 @@ final class ConnectionOptionsReader {
 
     private ConnectionOptionsReader() {}
 
-    /** Of a role that pgbaton's services log in with. */
+    /** Reads the TLS options of a role that pgbaton's services log in with. */
     static Encryption encryption(Section role) {
         Section options = role.optionalSection(KEY);
         Mode mode = options.optional("sslmode", Mode.ALLOW, MODE);
@@ -79,7 +82,10 @@ final class ConnectionOptionsReader {
         return new Encryption(mode, rootCert, cert, key);
     }
 
-    /** Of the role that standbys stream with: the values as they are written on the nodes. */
+    /**
+     * Reads the options of the replication role, with the values that are written to the standbys'
+     * configuration.
+     */
     static Map<String, String> ofStandbys(Section role) {
         Section options = role.optionalSection(KEY);
         Map<String, String> values = new TreeMap<>();

@@ -2,7 +2,9 @@ package io.pgbaton.cluster.spec;
 
 import java.nio.file.Path;
 
-/** Reads {@code spec.credentials}, and a pool's. The files themselves are not opened here. */
+/**
+ * Reads {@code spec.credentials} and the credentials of pools. It does not open the password files.
+ */
 final class CredentialsReader {
 
     private static final Path PLACEHOLDER = Path.of("/");
@@ -35,12 +37,17 @@ final class CredentialsReader {
         return role;
     }
 
-    /** Of a server that speaks PostgreSQL's protocol. */
+    /**
+     * Reads the credentials for a server that uses the PostgreSQL protocol, including TLS options.
+     */
     static ClusterSpec.Role ofServer(Section section) {
         return role(section, ConnectionOptionsReader.encryption(section));
     }
 
-    /** Of any other. */
+    /**
+     * Reads the credentials for a server that does not use the PostgreSQL protocol, which have no
+     * TLS options.
+     */
     static ClusterSpec.Role role(Section section) {
         return role(section, Encryption.WHERE_DEMANDED);
     }

@@ -6,7 +6,7 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** What a file that {@code pgbaton apply} takes may declare: its {@code kind}. */
+/** The {@code kind} of a document that {@code pgbaton apply} accepts. */
 public enum DocumentKind {
     CLUSTER("Cluster"),
     RECEIVER("Receiver");
@@ -18,8 +18,8 @@ public enum DocumentKind {
     }
 
     /**
-     * What a text declares; a cluster, too, where that cannot be told: its reader says what is
-     * wrong.
+     * Returns the kind of a document. If it cannot be determined, returns {@link #CLUSTER}, so that
+     * the cluster file reader reports the problem.
      */
     public static DocumentKind of(String yaml) {
         Node root = ClusterSpecReader.compose(Typography.plain(yaml), new Problems("", false));
@@ -36,7 +36,7 @@ public enum DocumentKind {
         return CLUSTER;
     }
 
-    /** Takes this kind only, and names all there are. */
+    /** Returns a reader that accepts only this kind. Its error message lists all kinds. */
     ScalarReader<String> reading() {
         return scalar -> {
             String value = scalar.getValue();

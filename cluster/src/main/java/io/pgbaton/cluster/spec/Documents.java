@@ -13,21 +13,25 @@ import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.MappingStartEvent;
 
 /**
- * Parts a file into the documents that {@code ---} stands between. Each keeps its line numbers, by
- * empty lines in the place of those before it.
+ * Splits a YAML file into the documents separated by {@code ---}. The preceding documents are
+ * replaced by empty lines, so that each document keeps its line numbers.
  */
 public final class Documents {
 
-    /** The most characters in all documents together, with the empty lines before each. */
+    /**
+     * The maximum total length of all documents in characters, including the empty lines added
+     * before each.
+     */
     private static final int LONGEST = 10 * ClusterSpecReader.LONGEST;
 
     private Documents() {}
 
     /**
-     * Those that declare anything; the whole text where it has one, does not parse, or is too long
-     * or too deeply nested: its reader reports that.
+     * Returns the documents that declare anything. Returns the whole text if it has only one
+     * document, or if it cannot be parsed, is too long or is too deeply nested; the document's
+     * reader then reports the problem.
      *
-     * @throws InvalidSpec if it has so many documents that reading them would take long
+     * @throws InvalidSpec if the text has so many documents that reading them would take too long
      */
     public static List<String> of(String yaml) {
         if (yaml.length() > ClusterSpecReader.LONGEST) {
@@ -40,7 +44,8 @@ public final class Documents {
         int depth = 0;
         try {
             for (Event event : new Yaml(options).parse(new StringReader(yaml))) {
-                // The parser has no limit of its own, and gets slower with each level.
+                // Limit the nesting depth here: the parser does not, and it gets slower with each
+                // level.
                 depth +=
                         event instanceof CollectionStartEvent
                                 ? 1

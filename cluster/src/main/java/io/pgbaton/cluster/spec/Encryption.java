@@ -4,17 +4,17 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a role's connections are encrypted, in the words of libpq.
+ * The TLS settings of a role's connections, with the same meaning as in libpq.
  *
- * @param rootCert the authorities that may have signed the server's certificate; null: it is not
- *     looked at
- * @param cert what the role shows of itself; null: nothing
- * @param key the certificate's private key, given exactly when the certificate is
+ * @param rootCert the CA certificates that verify the server's certificate; null if it is not
+ *     verified
+ * @param cert the client certificate; null if there is none
+ * @param key the private key of the client certificate; set if and only if the certificate is
  */
 public record Encryption(
         Mode mode, @Nullable Path rootCert, @Nullable Path cert, @Nullable Path key) {
 
-    /** Where nothing is said: encrypted only with servers that take nothing else. */
+    /** The default: connections are encrypted only if the server requires it. */
     public static final Encryption WHERE_DEMANDED = new Encryption(Mode.ALLOW, null, null, null);
 
     /** libpq's {@code sslmode}. */
@@ -38,7 +38,10 @@ public record Encryption(
         }
     }
 
-    /** Whether the server's certificate is looked at; with {@code require}, as libpq does it. */
+    /**
+     * Returns whether the server's certificate is verified. As in libpq, {@code require} verifies
+     * it only if a root certificate is set.
+     */
     public boolean verifies() {
         return switch (mode) {
             case VERIFY_CA, VERIFY_FULL -> true;

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Reads {@code spec.failover}: when the primary is given up, and what then. */
+/**
+ * Reads {@code spec.failover}, which defines when the primary is declared failed and what happens
+ * then.
+ */
 final class FailoverReader {
 
     private static final List<String> DEFAULT_VANTAGES = List.of("a", "b", "c");
@@ -74,7 +77,9 @@ final class FailoverReader {
         return failover;
     }
 
-    /** A duration, or {@code alert}. */
+    /**
+     * Reads the value of {@code noLogins}: a duration, or {@code alert}, which is returned as zero.
+     */
     private static Duration patience(ScalarNode scalar) throws ScalarReader.Refused {
         return scalar.getValue().equals("alert")
                 ? Duration.ZERO
@@ -131,7 +136,7 @@ final class FailoverReader {
         return vantages;
     }
 
-    /** Whether some region has two nodes that may be primary. */
+    /** Returns whether any region has two promotable nodes. */
     private static boolean anyPair(List<ClusterSpec.Node> nodes) {
         Set<String> regions = new HashSet<>();
         return nodes.stream()

@@ -14,23 +14,24 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * What of a cluster file the services of the first release can read. They refuse a file whole for
- * one key that they do not know, and would take part in no election then; so what came later is
- * left out of what they are given, and they look after the rest.
+ * Reduces a cluster file to the parts that services of pgbaton's first release can read. Those
+ * services reject the whole file if it has a single unknown key, and then do not take part in
+ * leader elections. They are therefore given a file without the later additions, and manage what
+ * remains.
  */
 public final class FirstReleaseFormat {
 
-    /** Sections of {@code spec} that came later. */
+    /** The sections of {@code spec} that were added after the first release. */
     private static final Set<String> LATER = Set.of("backup", "reads", "allowedDifferences");
 
     private FirstReleaseFormat() {}
 
     /**
-     * The text for them.
+     * Returns the cluster file to store for services of the first release.
      *
-     * @param yaml a cluster file that was read without error as this spec
-     * @return the same text where they can read it whole; empty where they have to leave the
-     *     cluster alone
+     * @param yaml a valid cluster file, from which {@code spec} was parsed
+     * @return the reduced text, or the same text if those services can read all of it; empty if
+     *     they must not manage the cluster
      */
     public static Optional<String> of(String yaml, ClusterSpec spec) {
         if (spec.engine() != ClusterSpec.Engine.STREAMING
@@ -45,7 +46,10 @@ public final class FirstReleaseFormat {
         return Optional.of(YamlTree.write(root));
     }
 
-    /** Whether anything had to go. */
+    /**
+     * Removes everything that the first release does not know, and returns whether anything was
+     * removed.
+     */
     private static boolean reduce(MappingNode section, ClusterSpec spec) {
         boolean less = section.getValue().removeIf(entry -> LATER.contains(key(entry)));
         MappingNode credentials = (MappingNode) value(section, "credentials");

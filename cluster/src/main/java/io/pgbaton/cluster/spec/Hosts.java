@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What can be a server's host in a cluster file, and when two of them are the same server. */
+/**
+ * Validates the hosts in a cluster file, and determines whether two addresses refer to the same
+ * server.
+ */
 public final class Hosts {
 
     private static final Pattern IPV4 =
@@ -16,7 +19,10 @@ public final class Hosts {
 
     private Hosts() {}
 
-    /** Why a text that is shaped like a host is none; empty when it is one. */
+    /**
+     * Returns why a text that matches the host syntax is still not a valid host; empty if it is
+     * valid.
+     */
     static Optional<String> objection(String host) {
         if (host.contains("..")) {
             return Optional.of("\"" + host + "\" has two dots in a row; correct the host name");
@@ -49,7 +55,10 @@ public final class Hosts {
                 : Optional.empty();
     }
 
-    /** Why a text that is shaped like {@code host:port} is none; empty when it is one. */
+    /**
+     * Returns why a text that matches the {@code host:port} syntax is still not a valid address;
+     * empty if it is valid.
+     */
     static Optional<String> objectionToEndpoint(String endpoint) {
         try {
             return objection(ServerAddress.parse(endpoint).host());
@@ -58,13 +67,15 @@ public final class Hosts {
         }
     }
 
-    /** {@code host:port} in a form in which the same server has the same text. */
+    /**
+     * Normalizes {@code host:port}, so that different spellings of the same address compare equal.
+     */
     public static String key(String endpoint) {
         int colon = endpoint.lastIndexOf(':');
         return plain(endpoint.substring(0, colon)) + endpoint.substring(colon);
     }
 
-    /** Whether it is reached on the very machine that asks, whichever that is. */
+    /** Returns whether a host is {@code localhost} or a loopback address. */
     public static boolean loopback(String host) {
         InetAddress address = address(plain(host));
         return address != null && address.isLoopbackAddress();
@@ -78,7 +89,7 @@ public final class Hosts {
                 : lower.equals("localhost") ? "127.0.0.1" : lower;
     }
 
-    /** Null where the host is a name, or nothing. */
+    /** Parses a numeric IP address; returns null for a host name or an invalid address. */
     private static @Nullable InetAddress address(String host) {
         try {
             return ServerAddress.literal(host) ? InetAddress.ofLiteral(host) : null;

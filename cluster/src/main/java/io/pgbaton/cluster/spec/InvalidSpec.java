@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A cluster file that is refused, with everything that is wrong with it, in the file's order. */
+/** Thrown when a cluster file is invalid. It lists all problems in the order of their lines. */
 public final class InvalidSpec extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final int MOST_SHOWN = 100;
@@ -13,13 +13,13 @@ public final class InvalidSpec extends RuntimeException {
     private final transient List<Correction> corrections;
 
     /**
-     * One thing that is wrong.
+     * One problem in a file.
      *
      * @param source the file's name
-     * @param line counted from 1
-     * @param path where in the file's structure, for example {@code spec.nodes[1].name}; empty for
-     *     the file itself
-     * @param reason what is wrong and what to do
+     * @param line the line number, counted from 1
+     * @param path the location in the file's structure, for example {@code spec.nodes[1].name};
+     *     empty for the file as a whole
+     * @param reason what is wrong and how to fix it
      */
     public record Problem(String source, int line, String path, String reason) {
         @Override
@@ -29,10 +29,10 @@ public final class InvalidSpec extends RuntimeException {
     }
 
     /**
-     * What a value can only have meant.
+     * An unambiguous correction of a rejected value.
      *
-     * @param from where it stands in the text, counted in code points
-     * @param to where it ends
+     * @param from the start of the value in the text, counted in code points
+     * @param to the end of the value
      */
     record Correction(int from, int to, String meant) {}
 
@@ -56,7 +56,7 @@ public final class InvalidSpec extends RuntimeException {
                 : shown;
     }
 
-    /** The text that was refused, with what is certain put right. */
+    /** Returns the rejected text with all unambiguous corrections applied. */
     String corrected(String yaml) {
         StringBuilder text = new StringBuilder();
         CodePointOffsets offsets = new CodePointOffsets(yaml);
@@ -73,7 +73,7 @@ public final class InvalidSpec extends RuntimeException {
         return text.append(yaml, copied, yaml.length()).toString();
     }
 
-    /** All of them, at least one. */
+    /** Returns all problems; there is at least one. */
     public List<Problem> problems() {
         return problems;
     }

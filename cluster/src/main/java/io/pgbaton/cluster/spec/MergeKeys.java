@@ -15,8 +15,8 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Puts the keys of other mappings in the place of {@code <<: *anchor} (YAML 1.1, "Merge Key
- * Language-Independent Type"); a mapping's own keys go first.
+ * Replaces each {@code <<: *anchor} with the keys of the mappings that it refers to (YAML 1.1,
+ * "Merge Key Language-Independent Type"). A mapping's own keys take precedence.
  */
 final class MergeKeys {
 
@@ -28,9 +28,9 @@ final class MergeKeys {
     private MergeKeys() {}
 
     /**
-     * In all of a document; whether it had any.
+     * Resolves all merge keys in a document, and returns whether there were any.
      *
-     * @throws YAMLException if its aliases make it too large to be read
+     * @throws YAMLException if the document's aliases make it too large to read
      */
     static boolean resolve(Node root) {
         if (AliasExpansion.exceeds(root, LONGEST)) {
@@ -41,7 +41,10 @@ final class MergeKeys {
         return keys.found;
     }
 
-    /** The text without them, as it is stored: earlier versions do not know them. */
+    /**
+     * Returns the text with its merge keys resolved. This form is stored in etcd, because earlier
+     * versions do not support merge keys.
+     */
     static String resolved(String yaml) {
         if (!yaml.contains("<<")) {
             return yaml;

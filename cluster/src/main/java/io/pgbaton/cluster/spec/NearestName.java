@@ -5,16 +5,16 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the known name that a misspelt one was most likely meant to be. */
+/** Finds the known name that is closest to a misspelled one, for "did you mean" suggestions. */
 public final class NearestName {
 
     private NearestName() {}
 
-    /** The closest of the known names; empty when none is near enough to be worth telling. */
+    /** Returns the closest known name; empty if none is close enough to suggest. */
     public static Optional<String> to(String written, Collection<String> known) {
         int tolerated = Math.max(2, written.length() / 3);
         return known.stream()
-                // The distance is at least the difference in length, which costs nothing to find.
+                // Filter cheaply first: the edit distance is at least the difference in length.
                 .filter(k -> Math.abs(written.length() - k.length()) <= tolerated)
                 .min(
                         Comparator.comparingInt((String k) -> distance(written, k))
@@ -22,7 +22,10 @@ public final class NearestName {
                 .filter(k -> distance(written, k) <= Math.min(tolerated, k.length() - 1));
     }
 
-    /** How many characters must be put in, taken out or changed; case counts for nothing. */
+    /**
+     * Returns the case-insensitive edit distance: the number of characters to insert, delete or
+     * replace.
+     */
     private static int distance(String a, String b) {
         String left = a.toLowerCase(Locale.ROOT);
         String right = b.toLowerCase(Locale.ROOT);

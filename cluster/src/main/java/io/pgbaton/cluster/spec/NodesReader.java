@@ -11,13 +11,16 @@ import java.util.Set;
 /** Reads {@code spec.nodes}. */
 final class NodesReader {
 
-    /** What 63 bytes leave beside {@code pgbaton_}, an epoch of twelve digits and {@code _}. */
+    /**
+     * The maximum length of a node name: the 63 bytes of a slot name, less {@code pgbaton_}, a
+     * twelve-digit epoch and {@code _}.
+     */
     private static final int LONGEST_NAME = 63 - "pgbaton_".length() - 12 - 1;
 
     /**
-     * What PostgreSQL's own programs call themselves: a node of that name would have them
-     * acknowledge in its place, since a primary tells standbys apart by application_name, whose
-     * case does not count.
+     * The application names of PostgreSQL's own programs, which are not allowed as node names. A
+     * primary identifies standbys by application_name, ignoring case, so such a program could
+     * acknowledge commits in place of the node.
      */
     private static final Set<String> TAKEN =
             Set.of("walreceiver", "pg_receivewal", "pg_recvlogical", "pg_basebackup");
@@ -90,7 +93,10 @@ final class NodesReader {
         }
     }
 
-    /** A standby on another host would look for such a primary on its own. */
+    /**
+     * Rejects a mix of loopback and other addresses. A standby on another host would connect to its
+     * own host instead of a primary that has a loopback address.
+     */
     private static void checkLoopback(List<ClusterSpec.Node> nodes, Section spec) {
         List<String> looped =
                 nodes.stream()

@@ -4,21 +4,22 @@ import java.util.Set;
 import org.yaml.snakeyaml.nodes.MappingNode;
 
 /**
- * The cluster file of the side of a major upgrade that does not serve, kept up with the one in
- * force: people go on changing that, for days.
+ * Keeps the cluster file of a major upgrade's inactive side in sync with the active side's file. An
+ * upgrade can last for days, during which operators continue to change the active file.
  */
 public final class OtherFile {
 
-    /** What is the side's own. */
+    /** The sections that are specific to each side, and are not synchronized. */
     private static final Set<String> OWN = Set.of("nodes", "restart", "backup");
 
     private OtherFile() {}
 
     /**
-     * As it is where nothing else differs, with its comments; or with the rest of the other.
+     * Returns the inactive side's file with all shared sections taken from the active side's file.
+     * If these do not differ, the file is returned unchanged, including its comments.
      *
-     * @param file the side's
-     * @param inForce the serving side's
+     * @param file the inactive side's cluster file
+     * @param inForce the active side's cluster file
      */
     public static String renewed(String file, String inForce) {
         MappingNode next = root(inForce);

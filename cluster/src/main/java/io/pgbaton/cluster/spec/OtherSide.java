@@ -19,21 +19,21 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * The file of the same cluster on servers of another major version, which stand beside the present
- * ones on the same hosts: other names, the next port, a restart of those servers, and a place of
- * their own in the repository.
+ * Derives the cluster file for the new servers of a major upgrade, which run alongside the current
+ * ones on the same hosts. They get different node names, the adjacent port, a restart command for
+ * their version, and their own backup location.
  *
- * @param from the major version of the present ones
- * @param to that of the others
+ * @param from the major version of the current servers
+ * @param to the major version of the new servers
  */
 public record OtherSide(int from, int to) {
 
     private static final String USUAL_PORT = "5432";
 
-    /** Its folder, its name, and what that ends with. */
+    /** Splits a path into its directory, base name and extension. */
     private static final Pattern FILE = Pattern.compile("(.*/)(.+?)((?:\\.[a-z]+)?)");
 
-    /** The other file. Its comments are gone. */
+    /** Returns the cluster file for the new servers. Comments are not preserved. */
     public String file(String yaml) {
         MappingNode root = YamlTree.read(yaml, false);
         MergeKeys.resolve(root);
@@ -51,7 +51,10 @@ public record OtherSide(int from, int to) {
         return YamlTree.write(root);
     }
 
-    /** Backups of two databases do not mix: pgBackRest refuses that, and WAL-G would not notice. */
+    /**
+     * Gives the new servers their own backup location. Backups of two database systems must not be
+     * mixed: pgBackRest rejects that, and WAL-G would not detect it.
+     */
     private void place(MappingNode backup, String cluster) {
         switch (text(value(backup, "engine"))) {
             case "pgbackrest" -> {
@@ -64,13 +67,16 @@ public record OtherSide(int from, int to) {
         }
     }
 
-    /** The file beside it that is named as a node is: orders.json and orders-18.json. */
+    /**
+     * Returns the path of a file in the same directory, renamed in the same way as a node:
+     * orders.json becomes orders-18.json.
+     */
     private String path(String file) {
         Matcher parts = FILE.matcher(file);
         return parts.matches() ? parts.group(1) + name(parts.group(2)) + parts.group(3) : file;
     }
 
-    /** What a node is called there. */
+    /** Returns a node's name on the new version, for example pg1-18 for pg1 or pg1-17. */
     public String name(String node) {
         String old = "-" + from;
         return (node.endsWith(old) ? node.substring(0, node.length() - old.length()) : node)
@@ -78,13 +84,15 @@ public record OtherSide(int from, int to) {
                 + to;
     }
 
-    /** The next one, or back to the one before. */
+    /**
+     * Returns the adjacent port: the next one for an even port, the previous one for an odd port.
+     */
     private static String port(String port) {
         return Integer.toString(Integer.parseInt(port) ^ 1);
     }
 
     private void words(SequenceNode command) {
-        // Addresses have such numbers, too: 10.0.0.17.
+        // Do not match the version number inside an address such as 10.0.0.17.
         Pattern version = Pattern.compile("(?<![\\d.:])" + from + "(?![\\d:]|\\.\\d)");
         List<Node> words = new ArrayList<>();
         for (Node word : command.getValue()) {
@@ -95,7 +103,7 @@ public record OtherSide(int from, int to) {
         command.getValue().addAll(words);
     }
 
-    /** Whether it was there. */
+    /** Transforms the value of a key, and returns whether the key was present. */
     private static boolean change(MappingNode mapping, String key, UnaryOperator<String> change) {
         List<NodeTuple> entries = mapping.getValue();
         for (int i = 0; i < entries.size(); i++) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** libpq's file of passwords (PostgreSQL, "The Password File"). */
+/** Reads libpq's password file, {@code .pgpass} (PostgreSQL, "The Password File"). */
 public final class PassFile {
 
     private static final int HOST = 0;
@@ -21,17 +21,18 @@ public final class PassFile {
     private PassFile() {}
 
     /**
-     * The first password that it has for a user on any of a cluster's nodes; empty where it has
-     * none or cannot be read.
+     * Returns the first password in the file that matches the user and any of a cluster's nodes;
+     * empty if there is none or the file cannot be read.
      */
     public static Optional<String> password(Path file, String user, List<ClusterSpec.Node> nodes) {
         return password(file, user, null, nodes.stream().map(ClusterSpec.Node::address).toList());
     }
 
     /**
-     * The same for any servers.
+     * Returns the first password in the file that matches the user, the database and any of the
+     * given servers; empty if there is none or the file cannot be read.
      *
-     * @param database null: any
+     * @param database the database name; null to match any
      */
     public static Optional<String> password(
             Path file, String user, @Nullable String database, List<NodeAddress> nodes) {
@@ -60,7 +61,9 @@ public final class PassFile {
                 && List.of(Integer.toString(node.port()), "*").contains(fields.get(PORT));
     }
 
-    /** A colon or a backslash in a field has a backslash before it. */
+    /**
+     * Splits a line at its colons. A colon or backslash within a field is escaped with a backslash.
+     */
     private static List<String> fields(String line) {
         List<String> fields = new ArrayList<>();
         StringBuilder field = new StringBuilder();

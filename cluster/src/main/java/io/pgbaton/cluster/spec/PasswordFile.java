@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A file with one password: its first line, of which nothing is trimmed. Read anew each time, so
- * that a rotated secret is picked up. No message ever has a part of the content.
+ * Reads a file whose first line, untrimmed, is a password. The file is read on every call, so that
+ * a rotated secret is picked up. Error messages never include any of its content.
  */
 public final class PasswordFile {
 
     private static final long LARGEST = 4096;
 
-    /** A line of {@code .pgpass}, or of {@code .pcppass}, which names no database. */
+    /** Matches a line of {@code .pgpass}, or of {@code .pcppass}, which has no database field. */
     private static final Pattern WITH_HOST =
             Pattern.compile("[A-Za-z0-9.*/_-]+:([0-9]{1,5}|\\*):([^:]+:){1,2}[^:]+");
 
@@ -34,19 +34,19 @@ public final class PasswordFile {
     private PasswordFile() {}
 
     /**
-     * Reads the password. Links are followed, as mounted secrets need it.
+     * Reads the password. Symbolic links are followed, because mounted secrets use them.
      *
-     * @throws UnusablePasswordFile when the file is missing, not to be read, empty, or open to
-     *     group or world
+     * @throws UnusablePasswordFile if the file is missing, unreadable, empty, or accessible to
+     *     group or others
      */
     public static String read(Path file) {
         return read(file, "password");
     }
 
     /**
-     * Reads another secret than a password, by the rules of {@link #read(Path)}.
+     * Reads a secret other than a password, with the same checks as {@link #read(Path)}.
      *
-     * @param what it is called in messages
+     * @param what the name of the secret in messages
      */
     public static String read(Path file, String what) {
         try {
@@ -102,8 +102,9 @@ public final class PasswordFile {
     }
 
     /**
-     * Whether root has it read by one group, as Kubernetes mounts a secret for who is not root;
-     * libpq takes key files of this kind, too.
+     * Returns whether a file is owned by root and grants no other access than read access for its
+     * group. Kubernetes mounts secrets this way for non-root containers, and libpq accepts such key
+     * files too.
      */
     static boolean handedOver(Object owner, Set<PosixFilePermission> mode) {
         return owner.equals(0)

@@ -5,14 +5,15 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where Patroni keeps what it knows of a cluster, and who may ask it for something.
+ * The location of a Patroni cluster's keys in etcd, and the credentials for Patroni's REST API.
  *
- * @param scope the cluster's name in Patroni's own file
- * @param namespace what its keys in etcd begin with, for example {@code /service}
- * @param api the login of its REST API; null: it asks for none
- * @param authority the certificates that sign the API's, where it speaks HTTPS; null: the system's
- * @param certificate what is shown to the API; null: nothing
- * @param key the certificate's private key, given exactly when the certificate is
+ * @param scope the cluster's name in Patroni's configuration file
+ * @param namespace the prefix of Patroni's keys in etcd, for example {@code /service}
+ * @param api the login for the REST API; null if it requires none
+ * @param authority the CA certificates that verify the API's certificate if it uses HTTPS; null for
+ *     the system trust store
+ * @param certificate the client certificate for the API; null if there is none
+ * @param key the private key of the client certificate; set if and only if the certificate is
  */
 public record Patroni(
         String scope,
@@ -22,12 +23,12 @@ public record Patroni(
         @Nullable Path certificate,
         @Nullable Path key) {
 
-    /** For an API without a login, which speaks plain HTTP. */
+    /** Creates the settings for a REST API that uses plain HTTP without authentication. */
     public Patroni(String scope, String namespace) {
         this(scope, namespace, null, null, null, null);
     }
 
-    /** How its API is spoken to. */
+    /** Returns the TLS files for connections to Patroni's REST API. */
     public TlsFiles tls() {
         return new TlsFiles(authority, certificate, key);
     }

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code spec} of a cluster that Patroni runs. Its nodes are Patroni's members, and what
- * pgbaton does over plain streaming replication is Patroni's work there: sections about that are
- * refused, with where it is set instead.
+ * Reads the {@code spec} of a cluster that Patroni manages. The nodes are Patroni's members, and
+ * Patroni does the work that pgbaton does for plain streaming replication. Sections that configure
+ * that work are rejected, with advice on where to configure it instead.
  */
 final class PatroniReader {
 
@@ -46,7 +46,7 @@ final class PatroniReader {
                                     + ScalarReader.shown(value)
                                     + "\" does not fit; write what Patroni's keys begin with, for"
                                     + " example /service",
-                            // Patroni puts the slash there itself (patroni/dcs/__init__.py).
+                            // Patroni also adds a missing leading slash (patroni/dcs/__init__.py).
                             value.matches("[A-Za-z0-9._/-]*") ? "/" + value : null);
                 }
                 return value;
@@ -98,7 +98,10 @@ final class PatroniReader {
         return patroni.has("api") ? CredentialsReader.role(patroni.requiredSection("api")) : null;
     }
 
-    /** One that looks is enough: pgbaton changes nothing on the nodes. */
+    /**
+     * Reads the credentials. Only the monitor role is needed, because pgbaton changes nothing on
+     * Patroni's nodes.
+     */
     private static ClusterSpec.Credentials credentials(Section spec) {
         Section section = spec.requiredSection("credentials");
         String unused = NOT_HERE + "pgbaton only looks at a Patroni cluster; remove the role";

@@ -2,10 +2,10 @@ package io.pgbaton.cluster.spec;
 
 import java.util.regex.Pattern;
 
-/** What vantages and pools may be called: also as the host is that they are on. */
+/** The syntax of vantage and pool names. It allows naming them after the host that they run on. */
 public final class PlaceName {
 
-    /** The words for {@link #PATTERN}. */
+    /** The description of {@link #PATTERN} in error messages. */
     public static final String WORDS =
             "at most 63 letters, digits, hyphens, dots and underscores, a letter or digit first and last";
 
@@ -13,7 +13,7 @@ public final class PlaceName {
 
     private PlaceName() {}
 
-    /** Whether something may be called so. */
+    /** Returns whether a name is valid for a vantage or pool. */
     public static boolean fits(String name) {
         return PATTERN.matcher(name).matches();
     }

@@ -4,26 +4,27 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * A declared file with its text as every version of pgbaton reads it. People, templates and web
- * pages write some things in another way, which can only mean one: {@code port: "5432"}, {@code
- * promotable: True}, a no-break space. A text that reads as it is stays as it is.
+ * A parsed cluster or receiver file, with its text normalized so that every version of pgbaton can
+ * read it. Users, templates and web pages produce unambiguous variants such as {@code port:
+ * "5432"}, {@code promotable: True} or a no-break space, which are corrected. A text that is
+ * already valid is not corrected.
  *
- * @param yaml what is to be stored
- * @param spec what it declares
+ * @param yaml the normalized text, to be stored in etcd
+ * @param spec the parsed content
  */
 public record PlainText<T>(String yaml, T spec) {
 
     private static final Pattern EMPTY_LINES = Pattern.compile("^\\n+");
 
     /**
-     * Reads a text, corrected where need be.
+     * Parses a text, applying unambiguous corrections if necessary.
      *
-     * @throws InvalidSpec with everything that is wrong with it still
+     * @throws InvalidSpec with the problems that remain after the corrections
      */
     public static <T> PlainText<T> read(String yaml, Function<String, T> reader) {
         try {
             T spec = reader.apply(yaml);
-            // Empty lines stand for the documents before it; see Documents.
+            // Remove the leading empty lines that replace the preceding documents; see Documents.
             String text = EMPTY_LINES.matcher(yaml).replaceFirst("");
             return new PlainText<>(MergeKeys.resolved(text), spec);
         } catch (InvalidSpec e) {

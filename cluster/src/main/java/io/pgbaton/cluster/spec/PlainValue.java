@@ -11,11 +11,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a value that does not fit can only have meant, in its plain form; null where that is open.
+ * Converts a rejected value to its canonical form if its meaning is unambiguous. Each method
+ * returns null otherwise.
  */
 final class PlainValue {
 
-    /** YAML 1.1 and PostgreSQL have them all, and programs in Python print a capital. */
+    /**
+     * The spellings of true that YAML 1.1 or PostgreSQL accept. Case is ignored, because Python
+     * programs print {@code True}.
+     */
     private static final Set<String> TRUE = Set.of("true", "yes", "on", "t", "y", "1");
 
     private static final Set<String> FALSE = Set.of("false", "no", "off", "f", "n", "0");
@@ -27,7 +31,7 @@ final class PlainValue {
 
     private PlainValue() {}
 
-    /** Templates put quotes around numbers. */
+    /** Normalizes an integer. Templates often put quotes around numbers. */
     static @Nullable String integer(String written) {
         String number = written.strip();
         return number.matches("0|[1-9][0-9]{0,17}") ? number : null;
@@ -42,7 +46,10 @@ final class PlainValue {
         return Quantity.written(written).map(Quantity::text).orElse(null);
     }
 
-    /** PostgreSQL itself shows a blank before the unit, and takes fractions and terabytes. */
+    /**
+     * Normalizes a size. PostgreSQL prints a space before the unit, and accepts fractions and
+     * terabytes.
+     */
     static @Nullable String size(String written) {
         String joined = written.replaceAll("\\s+", "");
         if (Quantity.size(joined).isPresent()) {
@@ -58,8 +65,8 @@ final class PlainValue {
     }
 
     /**
-     * An IPv6 address has brackets only where a port follows, and a name of any letters another
-     * form.
+     * Normalizes a host. It removes the brackets from an IPv6 address, which needs them only before
+     * a port, and converts an internationalized name to ASCII.
      */
     static @Nullable String host(String written) {
         ServerAddress server = server(written);

@@ -28,7 +28,7 @@ final class PoolsReader {
 
     private static final Path PLACEHOLDER = Path.of("/");
 
-    /** Where pgpool-II's clients connect unless it is told otherwise. */
+    /** pgpool-II's default port for clients. */
     private static final int PGPOOL_PORT = 9999;
 
     private final Uniqueness names = new Uniqueness("give each pool its own name");
@@ -44,9 +44,10 @@ final class PoolsReader {
     }
 
     /**
-     * Reads them.
+     * Reads and validates all pools.
      *
-     * @param credentials whose files no fragment may replace
+     * @param credentials the cluster's roles, whose password files must not be overwritten by a
+     *     pool's include file
      */
     List<ClusterSpec.Pool> read(
             Section spec, List<ClusterSpec.Node> nodes, ClusterSpec.Credentials credentials) {
@@ -86,8 +87,9 @@ final class PoolsReader {
     }
 
     /**
-     * Whether a pool leads somewhere: one that stands before a pool of a type that only a later
-     * version knows is passed over with it.
+     * Validates a pool's {@code via}, and returns whether to keep the pool. In a stored file, a
+     * pool is ignored if it routes to a pool that is ignored because only a later version knows its
+     * type.
      */
     private static boolean leads(
             ClusterSpec.Pool pool, Map<String, ClusterSpec.Pool> pools, Section section) {
@@ -117,7 +119,10 @@ final class PoolsReader {
         return true;
     }
 
-    /** It is replaced as a whole, and by whoever serves any of the pools. */
+    /**
+     * Checks that writing a pool's include file cannot destroy other content. The file is replaced
+     * as a whole, by the pool-configurator of any pool that names it.
+     */
     private void checkFragment(
             ClusterSpec.Pool pool, ClusterSpec.Credentials credentials, Section section) {
         Path fragment = pool.fragment();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Collects what is wrong with one file. */
+/** Collects the problems found in one file. */
 final class Problems {
 
     private final String source;
@@ -13,8 +13,10 @@ final class Problems {
     private final List<InvalidSpec.Correction> corrections = new ArrayList<>();
 
     /**
-     * @param stored whether it was accepted before, perhaps by a later version: then what is not
-     *     known here is passed over, and not a problem
+     * Creates an empty collection of problems.
+     *
+     * @param stored whether the file was already accepted, perhaps by a later version; unknown keys
+     *     are then ignored instead of reported
      */
     Problems(String source, boolean stored) {
         this.source = source;
@@ -29,7 +31,7 @@ final class Problems {
         found.add(new InvalidSpec.Problem(source, line, path, reason));
     }
 
-    /** What is wrong with a value, and what it can only have meant. */
+    /** Records a rejected value, and its correction if there is an unambiguous one. */
     void add(ScalarNode value, String path, ScalarReader.Refused refusal) {
         add(value.getStartMark().getLine() + 1, path, String.valueOf(refusal.getMessage()));
         String meant = refusal.meant();

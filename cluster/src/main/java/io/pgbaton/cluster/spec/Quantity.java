@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations ({@code 100ms}, {@code 15m}) and sizes ({@code 1MiB}) as people write them. */
+/** Parses and formats durations ({@code 100ms}, {@code 15m}) and sizes ({@code 1MiB}). */
 public final class Quantity {
 
     private static final Pattern NUMBER_UNIT = Pattern.compile("(0|[1-9][0-9]{0,14})([A-Za-z]*)");
@@ -26,7 +26,10 @@ public final class Quantity {
                     "h", Duration.ofHours(1),
                     "d", Duration.ofDays(1));
 
-    /** PostgreSQL's own units, in which kB is 1024 bytes, and their unambiguous names. */
+    /**
+     * The size units: PostgreSQL's own, in which kB is 1024 bytes, and the equivalent binary
+     * prefixes.
+     */
     private static final Map<String, Long> SIZES =
             new TreeMap<>(
                     Map.of(
@@ -41,7 +44,7 @@ public final class Quantity {
 
     private Quantity() {}
 
-    /** A duration with a unit of ms, s, m, h or d; empty for any other text. */
+    /** Parses a duration with the unit ms, s, m, h or d; returns empty for any other text. */
     public static Optional<Duration> duration(String text) {
         Matcher matcher = NUMBER_UNIT.matcher(text);
         if (!matcher.matches()) {
@@ -55,8 +58,8 @@ public final class Quantity {
     }
 
     /**
-     * A duration in the words of people or of PostgreSQL, for example {@code 15min} or {@code 2
-     * hours}, and zero without a unit; empty for any other text.
+     * Parses a duration leniently, accepting PostgreSQL's units and spelled-out ones, such as
+     * {@code 15min} or {@code 2 hours}, and zero without a unit. Returns empty for any other text.
      */
     public static Optional<Duration> written(String text) {
         if (text.strip().equals("0")) {
@@ -83,7 +86,10 @@ public final class Quantity {
                 : duration(text(Duration.ofMillis(millis.longValue())));
     }
 
-    /** A number of bytes, plain or with a unit (kB is 1024 bytes); empty for any other text. */
+    /**
+     * Parses a number of bytes with an optional unit (kB is 1024 bytes); returns empty for any
+     * other text.
+     */
     public static Optional<Long> size(String text) {
         Matcher matcher = NUMBER_UNIT.matcher(text);
         if (!matcher.matches()) {
@@ -96,7 +102,10 @@ public final class Quantity {
                 : Optional.of(count * unit);
     }
 
-    /** The duration in its greatest unit that divides it, as {@link #duration} reads it. */
+    /**
+     * Formats a duration in the largest unit that divides it exactly, in the form that {@link
+     * #duration} parses.
+     */
     public static String text(Duration duration) {
         long millis = duration.toMillis();
         for (String unit : new String[] {"d", "h", "m", "s"}) {

@@ -4,17 +4,19 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Whom the door for reads leads to.
+ * The settings that select the nodes to which the read-only endpoint routes.
  *
- * @param maxLag a standby that is further behind serves none
- * @param whenNone what there is while no standby may serve
+ * @param maxLag the replication lag above which a standby serves no reads
+ * @param whenNone what happens while no standby qualifies
  */
 public record Reads(Duration maxLag, WhenNone whenNone) {
 
-    /** Where the cluster file says nothing. */
+    /** The settings that apply if the cluster file has none. */
     public static final Reads DEFAULT = new Reads(Duration.ofSeconds(10), WhenNone.REFUSE);
 
-    /** Without a standby: no reads, or from the primary. */
+    /**
+     * The behavior while no standby qualifies: refuse connections, or route them to the primary.
+     */
     public enum WhenNone {
         REFUSE,
         PRIMARY

@@ -5,14 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom the gateway tells of alerts, as a {@code kind: Receiver} file declares it.
+ * A receiver to which the gateway sends alerts, as declared by a {@code kind: Receiver} file.
  *
- * @param urlFile where the address lies on the gateway's hosts, since whoever knows it may post;
- *     null: the format's own address
- * @param secretFile where the secret lies that messages are signed with, or PagerDuty's key; null:
- *     the format has none
- * @param oldSecretFile a secret that is signed with besides, while the receiver changes to the new
- * @param clusters whose alerts it is told of; empty: all
+ * @param urlFile the file on the gateway's hosts that contains the URL, which is secret because it
+ *     is enough to post messages; null for the format's standard URL
+ * @param secretFile the file with the secret for signing messages, or with PagerDuty's key; null if
+ *     the format uses none
+ * @param oldSecretFile the file with the previous secret, with which messages are also signed while
+ *     the receiver changes to the new one
+ * @param clusters the clusters whose alerts are sent; empty for all
  */
 public record ReceiverSpec(
         String name,
@@ -22,12 +23,12 @@ public record ReceiverSpec(
         @Nullable Path oldSecretFile,
         List<String> clusters) {
 
-    /** What the receiver understands. */
+    /** The message format that the receiver expects. */
     public enum Format {
         CLOUDEVENTS,
         SLACK,
         PAGERDUTY,
-        /** Prometheus' Alertmanager, which forgets what is not repeated. */
+        /** Prometheus Alertmanager, which expires an alert unless it is sent repeatedly. */
         ALERTMANAGER
     }
 
@@ -35,7 +36,7 @@ public record ReceiverSpec(
         clusters = List.copyOf(clusters);
     }
 
-    /** Whether it is told of this cluster's alerts. */
+    /** Returns whether this receiver gets the alerts of the given cluster. */
     public boolean hears(String cluster) {
         return clusters.isEmpty() || clusters.contains(cluster);
     }

@@ -6,7 +6,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Reads a {@code kind: Receiver} file as strictly as {@link ClusterSpecReader} does its own. */
+/**
+ * Parses and validates a {@code kind: Receiver} file, as strictly as {@link ClusterSpecReader} does
+ * a cluster file.
+ */
 public final class ReceiverSpecReader {
 
     private static final Path NOWHERE = Path.of("/");
@@ -14,19 +17,19 @@ public final class ReceiverSpecReader {
     private ReceiverSpecReader() {}
 
     /**
-     * Reads the text of a file.
+     * Parses the text of a receiver file.
      *
-     * @param source what the file is called in messages
-     * @throws InvalidSpec with everything that is wrong with it
+     * @param source the name of the file in messages
+     * @throws InvalidSpec if the file is invalid; the exception lists all problems
      */
     public static ReceiverSpec read(String yaml, String source) throws InvalidSpec {
         return read(yaml, new Problems(source, false));
     }
 
     /**
-     * Reads a file that stands in the store; what a later version has added is passed over.
+     * Parses a receiver file stored in etcd, ignoring keys that a later version has added.
      *
-     * @throws InvalidSpec when it does not read all the same
+     * @throws InvalidSpec if the file is invalid nevertheless
      */
     public static ReceiverSpec stored(String yaml) throws InvalidSpec {
         return read(yaml, new Problems("the stored receiver", true));

@@ -14,15 +14,19 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Makes a value of one YAML scalar, or says why not. */
+/** Converts one YAML scalar to a typed value, or rejects it with a reason. */
 interface ScalarReader<T> {
 
-    /** A longer text is no misspelt name or address, and would overflow the patterns for those. */
+    /**
+     * The maximum length of a value for which a correction is attempted. A longer text is not a
+     * misspelled name or address, and would overflow the stack in the regular expressions for
+     * those.
+     */
     int LONGEST_CORRECTED = 300;
 
     T of(ScalarNode scalar) throws Refused;
 
-    /** Why a value is refused, and what to write instead. */
+    /** Thrown when a value is rejected. The message says why, and what to write instead. */
     final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -33,8 +37,10 @@ interface ScalarReader<T> {
         }
 
         /**
-         * @param meant what the value can only have meant, as it is written plainly; null: that is
-         *     open
+         * Creates a rejection that may carry a correction.
+         *
+         * @param meant the canonical form of the value if its meaning is unambiguous; null
+         *     otherwise
          */
         Refused(String reason, @Nullable String meant) {
             super(reason);
@@ -47,9 +53,10 @@ interface ScalarReader<T> {
     }
 
     /**
-     * This reader, which also refuses the values that the function has an objection to.
+     * Returns a reader that applies an additional check to the values that this reader accepts.
      *
-     * @param objection what is wrong and what to write instead; empty: nothing
+     * @param objection a function that returns what is wrong with a value and what to write
+     *     instead, or empty if the value is valid
      */
     default ScalarReader<T> unless(Function<T, Optional<String>> objection) {
         return scalar -> {
@@ -62,15 +69,17 @@ interface ScalarReader<T> {
         };
     }
 
-    /** Text of some shape. */
+    /** Returns a reader for strings that match a pattern. */
     static ScalarReader<String> text(Pattern shape, String expected) {
         return text(shape, expected, value -> null);
     }
 
     /**
-     * Text of some shape, where another text can have a plain form.
+     * Returns a reader for strings that match a pattern, which can offer a correction for other
+     * strings.
      *
-     * @param plain what such a text can only have meant, as YAML; null: that is open
+     * @param plain a function that returns the canonical form of a rejected string as YAML, or null
+     *     if its meaning is ambiguous
      */
     static ScalarReader<String> text(
             Pattern shape, String expected, Function<String, @Nullable String> plain) {
@@ -85,7 +94,7 @@ interface ScalarReader<T> {
         };
     }
 
-    /** A whole number in a range. */
+    /** Returns a reader for integers in a range. */
     static ScalarReader<Integer> integer(int least, int greatest) {
         return scalar -> {
             String value = scalar.getValue();
@@ -112,7 +121,7 @@ interface ScalarReader<T> {
         };
     }
 
-    /** {@code true} or {@code false}. */
+    /** Returns a reader for {@code true} or {@code false}. */
     static ScalarReader<Boolean> bool() {
         return scalar ->
                 switch (scalar.getValue()) {
@@ -127,7 +136,7 @@ interface ScalarReader<T> {
                 };
     }
 
-    /** A duration in a range. */
+    /** Returns a reader for durations in a range. */
     static ScalarReader<Duration> duration(Duration least, Duration greatest) {
         return scalar -> {
             String value = scalar.getValue();
@@ -153,7 +162,7 @@ interface ScalarReader<T> {
         };
     }
 
-    /** A number of bytes. */
+    /** Returns a reader for sizes in bytes. */
     static ScalarReader<Long> size() {
         return scalar ->
                 Quantity.size(scalar.getValue())
@@ -167,7 +176,7 @@ interface ScalarReader<T> {
                                                 PlainValue.size(scalar.getValue())));
     }
 
-    /** The absolute path of a file; nothing is opened. */
+    /** Returns a reader for absolute file paths. It does not open the file. */
     static ScalarReader<Path> absolutePath() {
         return scalar -> {
             String value = string(scalar);
@@ -190,9 +199,10 @@ interface ScalarReader<T> {
     }
 
     /**
-     * A constant of an enum, in lower case and with hyphens.
+     * Returns a reader for the constants of an enum, written in lower case with hyphens.
      *
-     * @param later values that a later version will take, with what to do until then
+     * @param later values that only a later version will support, each with advice on what to do
+     *     until then
      */
     static <E extends Enum<E>> ScalarReader<E> oneOf(Class<E> type, Map<String, String> later) {
         return scalar -> {
@@ -221,7 +231,7 @@ interface ScalarReader<T> {
         };
     }
 
-    /** What stands in a file for the constants of an enum. */
+    /** Returns the constants of an enum as they are written in a file. */
     static <E extends Enum<E>> List<String> names(Class<E> type) {
         return Arrays.stream(type.getEnumConstants())
                 .map(constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', '-'))
@@ -239,7 +249,10 @@ interface ScalarReader<T> {
         return scalar.getValue();
     }
 
-    /** A value in a message: short and in one line. */
+    /**
+     * Shortens a value and replaces its control characters, so that it fits on one line of a
+     * message.
+     */
     static String shown(String value) {
         String line = value.replaceAll("\\p{Cntrl}", "?");
         return line.length() > 60 ? line.substring(0, 57) + "..." : line;

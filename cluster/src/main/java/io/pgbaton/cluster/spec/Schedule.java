@@ -11,9 +11,9 @@ import java.time.ZonedDateTime;
 import java.util.Optional;
 
 /**
- * When something is due: a line of crontab(5) without its command, by the clock of a time zone.
- * Where that clock is put forward, what it leaves out is due as much later; what it shows twice is
- * due the first time.
+ * A schedule in crontab(5) syntax, without the command, evaluated in a time zone. A time that is
+ * skipped when the clocks go forward is postponed by the length of the gap. A time that occurs
+ * twice is due only the first time.
  *
  * @param cron minute, hour, day of month, month, day of week
  */
@@ -25,16 +25,16 @@ public record Schedule(String cron, ZoneId zone) {
     private static final Instant ANY = Instant.parse("2026-01-01T00:00:00Z");
 
     /**
-     * Reads the five fields.
+     * Validates the five cron fields.
      *
-     * @throws IllegalArgumentException says what is wrong with them
+     * @throws IllegalArgumentException if they are invalid, or describe a time that never occurs
      */
     public Schedule {
         Optional<ZonedDateTime> next;
         try {
             next = executions(cron).nextExecution(ANY.atZone(ZoneOffset.UTC));
         } catch (RuntimeException e) {
-            // The parser has more than one kind of exception for what it does not understand.
+            // The parser throws several types of exception for invalid input.
             throw new IllegalArgumentException(cron + " is no schedule", e);
         }
         if (next.isEmpty()) {
@@ -42,7 +42,10 @@ public record Schedule(String cron, ZoneId zone) {
         }
     }
 
-    /** The newest due time that has come since another one; empty: none has. */
+    /**
+     * Returns the latest due time that is after {@code served} and not after {@code now}; empty if
+     * there is none.
+     */
     public Optional<Instant> since(Instant served, Instant now) {
         ExecutionTime executions = executions(cron);
         Optional<ZonedDateTime> last = executions.lastExecution(shown(now).plusNanos(1));
@@ -52,7 +55,7 @@ public record Schedule(String cron, ZoneId zone) {
         return last.map(this::instant).filter(due -> due.isAfter(served));
     }
 
-    /** The first due time after this moment. */
+    /** Returns the first due time after the given instant. */
     public Instant after(Instant moment) {
         ExecutionTime executions = executions(cron);
         ZonedDateTime next = executions.nextExecution(shown(moment)).orElseThrow();
@@ -66,7 +69,10 @@ public record Schedule(String cron, ZoneId zone) {
         return ExecutionTime.forCron(PARSER.parse(cron));
     }
 
-    /** What the zone's clock shows, as if it were never changed: the library stumbles over that. */
+    /**
+     * Returns the zone's local time labeled as UTC, because the cron library mishandles daylight
+     * saving time changes.
+     */
     private ZonedDateTime shown(Instant moment) {
         return moment.atZone(zone).toLocalDateTime().atZone(ZoneOffset.UTC);
     }

@@ -16,9 +16,9 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * A mapping of the cluster file: hands out typed values, tells {@link Problems} of those that are
- * missing or wrong, and at its {@link #end} of the keys that nobody asked for. What it hands out
- * for a wrong value is a placeholder, never to be seen since the file is refused.
+ * One YAML mapping of a cluster file. It returns typed values and reports missing or invalid ones
+ * to {@link Problems}; {@link #end} reports the keys that were never read. For an invalid value it
+ * returns a placeholder, which is never used because the file is rejected.
  */
 final class Section {
 
@@ -69,13 +69,13 @@ final class Section {
         return new Section(path, line, entries, problems, false);
     }
 
-    /** The value, or the fallback where the key is absent. */
+    /** Returns the value of a key, or the fallback if the key is absent. */
     <T> T optional(String key, T fallback, ScalarReader<T> reading) {
         Node node = find(key);
         return node == null ? fallback : scalar(node, path(key), fallback, reading);
     }
 
-    /** The value; its absence is a problem. */
+    /** Returns the value of a key, and reports a problem if the key is absent. */
     <T> T required(String key, T placeholder, ScalarReader<T> reading) {
         if (find(key) == null) {
             missing(key);
@@ -83,12 +83,12 @@ final class Section {
         return optional(key, placeholder, reading);
     }
 
-    /** The path of a file; null where the key is absent. */
+    /** Returns the file path that a key names; null if the key is absent. */
     @Nullable Path optionalFile(String key) {
         return find(key) == null ? null : required(key, Path.of("/"), ScalarReader.absolutePath());
     }
 
-    /** A section; where it is absent, one in which every key is absent. */
+    /** Returns a subsection, or an empty one if the key is absent. */
     Section optionalSection(String key) {
         Node node = find(key);
         return node == null
@@ -96,7 +96,10 @@ final class Section {
                 : of(node, path(key), problems);
     }
 
-    /** A section; its absence is one problem, and not one for each of its keys. */
+    /**
+     * Returns a required subsection. If it is absent, that is reported once, and not again for each
+     * of its keys.
+     */
     Section requiredSection(String key) {
         Node node = find(key);
         if (node == null) {
@@ -106,7 +109,7 @@ final class Section {
         return of(node, path(key), problems);
     }
 
-    /** A list of sections; empty where it is absent. */
+    /** Returns a list of subsections; empty if the key is absent. */
     List<Section> sections(String key) {
         List<Section> sections = new ArrayList<>();
         List<Node> nodes = items(key);
@@ -116,7 +119,10 @@ final class Section {
         return sections;
     }
 
-    /** A list of scalars; those that are wrong are left out, an absent list is empty. */
+    /**
+     * Returns a list of scalars; empty if the key is absent. Invalid items are reported and left
+     * out.
+     */
     <T> List<Item<T>> list(String key, ScalarReader<T> reading) {
         List<Item<T>> list = new ArrayList<>();
         List<Node> nodes = items(key);
@@ -137,7 +143,7 @@ final class Section {
         return list;
     }
 
-    /** A list of at least one scalar. */
+    /** Returns a list of scalars, and reports a problem if it is absent or empty. */
     <T> List<Item<T>> requiredList(String key, ScalarReader<T> reading) {
         List<Item<T>> list = list(key, reading);
         if (find(key) == null) {
@@ -148,7 +154,10 @@ final class Section {
         return list;
     }
 
-    /** A key that does not belong to a section like this one. */
+    /**
+     * Rejects a key that does not apply to this kind of section, with the given reason. In a stored
+     * file the key is ignored.
+     */
     void foreign(String key, String reason) {
         foreign.add(key);
         if (has(key) && !problems.stored()) {
@@ -156,19 +165,19 @@ final class Section {
         }
     }
 
-    /** Says that a key is missing, unless the whole section is. */
+    /** Reports a missing key, unless the whole section is missing or invalid. */
     private void missing(String key) {
         if (!broken) {
             problems.add(line, path(key), "is missing; it has no default");
         }
     }
 
-    /** Says what is wrong with a key's value. */
+    /** Reports a problem with a key's value. */
     void refuse(String key, String reason) {
         problems.add(line(key), path(key), reason);
     }
 
-    /** To be called when everything was asked for: tells of the keys that remain. */
+    /** Reports all keys that were not read as unknown. Call this after reading every known key. */
     void end() {
         if (problems.stored()) {
             return;
@@ -181,17 +190,24 @@ final class Section {
                 });
     }
 
-    /** Whether the file was accepted before, so that what is not known here is passed over. */
+    /**
+     * Returns whether the file was already accepted and stored, so that unknown keys are ignored.
+     */
     boolean stored() {
         return problems.stored();
     }
 
-    /** Whether a key's value, which was accepted before, is one that a later version has. */
+    /**
+     * Returns whether a key in a stored file has a value that is not a constant of the enum, and
+     * therefore comes from a later version.
+     */
     <E extends Enum<E>> boolean isLater(String key, Class<E> type) {
         return problems.stored() && !ScalarReader.names(type).contains(text(key));
     }
 
-    /** The text of a key's value; empty where it has none. */
+    /**
+     * Returns the text of a key's value; empty if the key is absent or its value is not a scalar.
+     */
     String text(String key) {
         Entry entry = entries.get(key);
         return entry != null && entry.value() instanceof ScalarNode scalar ? scalar.getValue() : "";
@@ -201,7 +217,7 @@ final class Section {
         return entries.containsKey(key);
     }
 
-    /** The key's line, or the section's where it is absent. */
+    /** Returns the line number of a key, or of the section if the key is absent. */
     int line(String key) {
         Entry entry = entries.get(key);
         return entry == null ? line : entry.line();

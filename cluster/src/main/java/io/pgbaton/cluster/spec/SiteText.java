@@ -5,21 +5,23 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * The file of a cluster with two sites as it is stored at one of them. It says which, and names an
- * engine that versions without sites do not know: they leave the cluster alone, and do not take far
- * nodes for voters.
+ * Produces the form in which one site stores the file of a two-site cluster. It names the local
+ * site, and uses an engine name that versions without site support do not know. Those versions then
+ * leave the cluster alone, instead of treating remote nodes as voters.
  */
 public final class SiteText {
-    /** The streaming engine, as it is called there. */
+    /** The name of the streaming engine in the stored file of a two-site cluster. */
     static final String ENGINE = "streaming-sites";
 
-    /** The key of {@code spec.sites} that names the site. */
+    /** The key of {@code spec.sites} that names the local site. */
     static final String HERE = "here";
 
     private SiteText() {}
 
     /**
-     * @param yaml a cluster file that was read without error, and has sites
+     * Returns the text to store at the given site.
+     *
+     * @param yaml a valid cluster file that declares sites
      */
     public static String at(String yaml, String site) {
         MappingNode root = YamlTree.read(yaml, false);

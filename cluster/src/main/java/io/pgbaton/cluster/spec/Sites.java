@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The two data centres of a cluster, as one of them sees them (docs/sites.md).
+ * The two data centers of a cluster, as seen from one of them (docs/sites.md).
  *
- * @param first the site whose epochs are in even thousands
- * @param second the one whose epochs are in odd thousands
- * @param here the one whose etcd has this file
- * @param maxLag how old the data of the site that follows may be before a person is called
- * @param afterOutage what a site does that was down as a whole, and cannot ask the other
+ * @param first the site whose epochs are in the even thousands
+ * @param second the site whose epochs are in the odd thousands
+ * @param here the local site, whose etcd stores this file
+ * @param maxLag the replication lag of the standby site above which an alert fires
+ * @param afterOutage what a site does if it cannot reach the other site after a complete outage
  * @param far the nodes of the other site
  */
 public record Sites(
@@ -21,14 +21,17 @@ public record Sites(
         Duration maxLag,
         AfterOutage afterOutage,
         List<ClusterSpec.Node> far) {
-    /** So many epochs in a row belong to one site. */
+    /** The number of consecutive epochs that belong to one site. */
     private static final long BLOCK = 1000;
 
-    /** See {@link Sites#afterOutage}. */
+    /**
+     * The behavior of a site that cannot reach the other site after a complete outage; see {@link
+     * Sites#afterOutage}.
+     */
     public enum AfterOutage {
-        /** For the link, or for a person. */
+        /** Waits until the other site is reachable again or an operator intervenes. */
         WAIT,
-        /** Also where the other site was told to serve meanwhile. */
+        /** Accepts writes, even though the other site may have been made active in the meantime. */
         SERVE
     }
 
@@ -40,25 +43,25 @@ public record Sites(
         return new Sites(first, second, here, maxLag, afterOutage, nodes);
     }
 
-    /** The site that is not here. */
+    /** Returns the name of the remote site. */
     public String other() {
         return here.equals(first) ? second : first;
     }
 
-    /** Whether only this site can have begun an epoch. */
+    /** Returns whether an epoch lies in a range that only this site can start. */
     public boolean owns(Epoch epoch) {
         return (epoch.number() / BLOCK % 2 == 0) == here.equals(first);
     }
 
-    /** This site's first epoch above another, whoever owns that. */
+    /** Returns this site's first epoch above the given one, which may belong to either site. */
     public Epoch after(Epoch epoch) {
         Epoch next = epoch.next();
         return owns(next) ? next : new Epoch((next.number() / BLOCK + 1) * BLOCK);
     }
 
     /**
-     * This site's first epoch above all that the other site can have begun without a word, while
-     * this one knew of no later one than this.
+     * Returns this site's first epoch above all epochs that the other site could have started
+     * unnoticed, given the latest epoch known here.
      */
     public Epoch beyond(Epoch known) {
         return new Epoch((known.number() / BLOCK + (owns(known) ? 2 : 1)) * BLOCK);

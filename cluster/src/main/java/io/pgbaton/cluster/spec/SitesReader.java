@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Reads {@code spec.sites}, and which site each node and pool is at. */
+/** Reads {@code spec.sites}, and the site of each node and pool. */
 final class SitesReader {
     private final Section spec;
     private final boolean declared;
@@ -19,12 +19,12 @@ final class SitesReader {
     private final Map<ClusterSpec.Node, String> nodes = new LinkedHashMap<>();
     private final Map<ClusterSpec.Pool, String> pools = new LinkedHashMap<>();
 
-    /** Where a cluster has no sites, whatever its file says. */
+    /** Returns a reader for a cluster that cannot have sites, whatever its file declares. */
     static SitesReader none(Section spec) {
         return new SitesReader(spec, false);
     }
 
-    /** Of what the file says. */
+    /** Returns a reader for the sites that the file declares, if any. */
     static SitesReader of(Section spec) {
         return new SitesReader(spec, spec.has("sites"));
     }
@@ -63,12 +63,12 @@ final class SitesReader {
         return name;
     }
 
-    /** Reads where a node is; before its section ends. */
+    /** Reads the site of a node. Call this before {@link Section#end} of the node's section. */
     void place(ClusterSpec.Node node, Section section) {
         nodes.put(node, site(section));
     }
 
-    /** Reads where a pool is; before its section ends. */
+    /** Reads the site of a pool. Call this before {@link Section#end} of the pool's section. */
     void place(ClusterSpec.Pool pool, Section section) {
         pools.put(pool, site(section));
         if (declared && pool.type() != ClusterSpec.PoolType.PGBOUNCER) {
@@ -85,12 +85,17 @@ final class SitesReader {
         return section.required("site", "", this::name);
     }
 
-    /** Whether two pools are on different hosts for sure. */
+    /**
+     * Returns whether two pools are at different sites, and therefore certainly on different hosts.
+     */
     boolean apart(ClusterSpec.Pool one, ClusterSpec.Pool other) {
         return !Objects.equals(pools.get(one), pools.get(other));
     }
 
-    /** The cluster as it is seen from here: each site has to be a whole cluster by itself. */
+    /**
+     * Returns the cluster as seen from the local site, after checking that each site has enough
+     * nodes to run the cluster by itself.
+     */
     ClusterSpec seenFromHere(ClusterSpec all) {
         if (!declared) {
             return all;

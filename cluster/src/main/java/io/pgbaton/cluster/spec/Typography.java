@@ -3,37 +3,40 @@ package io.pgbaton.cluster.spec;
 import java.util.regex.Pattern;
 
 /**
- * Puts YAML's own characters in the place of those that word processors, chats and web pages make
- * of them: they look the same, and mean nothing to YAML. No line moves.
+ * Replaces the look-alike characters that word processors, chat programs and web pages introduce
+ * with the ASCII characters that YAML needs. Line numbers are preserved.
  */
 final class Typography {
 
     private static final Pattern BLANK = Pattern.compile("(?U)[\\p{Zs}&&[^ ]]");
 
-    /** A tab after the indentation. One in the indentation has no certain width, and stays. */
+    /**
+     * Matches a tab after the indentation. A tab within the indentation is left alone, because its
+     * width is ambiguous.
+     */
     private static final Pattern TAB = Pattern.compile("(?m)(^[ \\t]++)|\\t");
 
-    /** Zero-width and soft: nobody sees them. */
+    /** Matches invisible characters, such as zero-width spaces and soft hyphens. */
     private static final Pattern UNSEEN = Pattern.compile("[\\p{Cf}]");
 
-    /** Those of several languages, single and double. */
+    /** The typographic single and double quotation marks of several languages. */
     private static final String MARKS =
             "\u201c\u201d\u201e\u201f\u00ab\u00bb\u2018\u2019\u201a\u201b";
 
-    /** At the beginning and at the end of a value. */
+    /** Matches a value that is enclosed in typographic quotation marks. */
     private static final Pattern QUOTED =
             Pattern.compile(
                     "(?m)(?<=[:,\\[{-][ ]{0,9})[%1$s]([^%1$s\"\\\\\\n]*)[%1$s](?=[ ]*([,\\]}#\\r]|$))"
                             .formatted(MARKS));
 
-    /** An IPv6 address with a port, which YAML takes for a list. */
+    /** Matches an unquoted IPv6 address with a port, which YAML would parse as a list. */
     private static final Pattern SIX =
             Pattern.compile("(:[ ]{1,9})(\\[[0-9A-Fa-f:.]{2,45}]:[0-9]{1,5})(?![^\\s,}])");
 
-    /** An item of a list. */
+    /** Matches a typographic dash at the start of a list item. */
     private static final Pattern DASH = Pattern.compile("(?m)^([ ]*)[\u2010-\u2015\u2212](?=[ ])");
 
-    /** What stands around a text in Markdown, and is copied with it. */
+    /** Matches a Markdown code fence, which is often copied along with the text. */
     private static final Pattern FENCE = Pattern.compile("(?m)^```.*$");
 
     private Typography() {}

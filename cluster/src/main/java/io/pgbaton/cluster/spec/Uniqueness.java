@@ -3,7 +3,7 @@ package io.pgbaton.cluster.spec;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Refuses what stands in a file for the second time, and tells where it stood first. */
+/** Rejects a value that occurs twice in a file, and reports the line of its first occurrence. */
 final class Uniqueness {
 
     private final String advice;
@@ -13,7 +13,10 @@ final class Uniqueness {
         this.advice = advice;
     }
 
-    /** Notes a value; an empty one was refused already. */
+    /**
+     * Records a value, and rejects it if it is a duplicate. An empty value is skipped, because it
+     * has already been rejected.
+     */
     void check(String value, String shown, Section section, String key) {
         if (value.isEmpty()) {
             return;

@@ -1,6 +1,9 @@
 package io.pgbaton.cluster.spec;
 
-/** A stored cluster whose engine a later version of pgbaton knows: this one leaves it alone. */
+/**
+ * Thrown when a stored cluster uses an engine that only a later version of pgbaton supports. This
+ * version does not manage such a cluster.
+ */
 public final class UnknownEngine extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,10 @@ package io.pgbaton.cluster.spec;
 
 import java.nio.file.Path;
 
-/** A password file that cannot or must not be used; the message says why and what to do. */
+/**
+ * Thrown when a password file cannot be used or is not secure. The message gives the reason and the
+ * fix.
+ */
 public final class UnusablePasswordFile extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What names and addresses in a cluster file may look like. */
+/** The syntax of names and addresses in a cluster file. */
 final class ValueSyntax {
 
     private static final String HOST_NAME = "[A-Za-z0-9_][A-Za-z0-9._-]{0,252}";
@@ -13,16 +13,22 @@ final class ValueSyntax {
     private static final Pattern HOST_PORT =
             Pattern.compile("(" + HOST_NAME + "|\\[" + IPV6 + "]):[1-9][0-9]{0,4}");
 
-    /** A vantage as the monitor there may be called. */
+    /**
+     * Reads the name of a vantage or pool. The same syntax applies to the vantage name in a
+     * health-monitor's settings.
+     */
     static final ScalarReader<String> PLACE = ScalarReader.text(PlaceName.PATTERN, PlaceName.WORDS);
 
-    /** Parts of etcd keys and of event subjects. */
+    /** Reads a name that becomes part of etcd keys and event subjects. */
     static final ScalarReader<String> NAME =
             ScalarReader.text(
                     Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"),
                     "at most 63 lower-case letters, digits and hyphens, no hyphen first or last");
 
-    /** Also a standby's application_name, and with other characters as _ a part of its slot. */
+    /**
+     * Reads a node name. It is also the standby's application_name and, with special characters
+     * replaced by _, part of its slot name.
+     */
     static final ScalarReader<String> NODE =
             ScalarReader.text(
                     Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*"),
@@ -42,7 +48,7 @@ final class ValueSyntax {
                     Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}"),
                     "letters, digits, hyphens, dots and underscores");
 
-    /** What needs no quoting in a connection string. */
+    /** Reads a role name, limited to characters that need no quoting in a connection string. */
     static final ScalarReader<String> ROLE =
             ScalarReader.text(
                             Pattern.compile("[^\\s\\p{Cntrl}'\"\\\\]{1,63}"),
@@ -50,7 +56,10 @@ final class ValueSyntax {
                                     + " backslashes")
                     .unless(ValueSyntax::noRole);
 
-    /** What a key of PgBouncer's file can be: it has no quotes (libusual, cfparser.c). */
+    /**
+     * Reads a database name that is valid as a key in PgBouncer's configuration file, where keys
+     * cannot be quoted (libusual, cfparser.c).
+     */
     static final ScalarReader<String> DATABASE =
             ScalarReader.text(
                     Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}"),
@@ -62,7 +71,10 @@ final class ValueSyntax {
                     Pattern.compile("[^\\p{Cntrl}]+"),
                     "a program or an argument that is not empty, in one line");
 
-    /** A value in a connection string: what YAML takes for a number is one as well. */
+    /**
+     * Reads the value of a connection parameter. A scalar that YAML parses as a number is accepted
+     * as text.
+     */
     static final ScalarReader<String> OPTION =
             scalar -> {
                 String value = scalar.getValue();
@@ -85,7 +97,10 @@ final class ValueSyntax {
 
     private ValueSyntax() {}
 
-    /** Names that PostgreSQL takes for no role (src/include/catalog/pg_authid.h, acl.c). */
+    /**
+     * Returns why PostgreSQL does not accept a name for a role; empty if it does
+     * (src/include/catalog/pg_authid.h, acl.c).
+     */
     private static Optional<String> noRole(String name) {
         if (name.getBytes(StandardCharsets.UTF_8).length > 63) {
             return Optional.of(

@@ -13,7 +13,8 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * A file as a tree in which some values are changed, while all others stay as people wrote them.
+ * Helpers for editing a YAML file as a tree, so that some values can be changed while all others
+ * stay as the user wrote them.
  */
 public final class YamlTree {
 
@@ -22,9 +23,9 @@ public final class YamlTree {
     private YamlTree() {}
 
     /**
-     * Reads a text that is known to be YAML with a mapping.
+     * Parses a text that is known to be a YAML mapping.
      *
-     * @param comments whether they are kept
+     * @param comments whether to preserve comments
      */
     public static MappingNode read(String yaml, boolean comments) {
         LoaderOptions options = new LoaderOptions();
@@ -32,7 +33,7 @@ public final class YamlTree {
         return (MappingNode) new Yaml(options).compose(new StringReader(yaml));
     }
 
-    /** The text of a tree, with the comments that it has. */
+    /** Serializes a tree, including any comments that it has. */
     public static String write(Node root) {
         DumperOptions options = new DumperOptions();
         options.setProcessComments(true);
@@ -42,7 +43,7 @@ public final class YamlTree {
         return text.toString();
     }
 
-    /** The entry of a mapping with this key. */
+    /** Returns the entry of a mapping that has the given key, if there is one. */
     public static Optional<NodeTuple> entry(Node mapping, String key) {
         return ((MappingNode) mapping)
                 .getValue().stream().filter(entry -> key(entry).equals(key)).findFirst();
@@ -52,7 +53,7 @@ public final class YamlTree {
         return entry(mapping, key).map(NodeTuple::getValueNode);
     }
 
-    /** What a mapping must have. */
+    /** Returns the value of a key that the mapping is known to have. */
     static Node value(Node mapping, String key) {
         return find(mapping, key).orElseThrow();
     }

@@ -1,4 +1,7 @@
-/** The declared cluster: the records behind the cluster file and the strict reader of it. */
+/**
+ * The declared configuration of a cluster: the records that represent the cluster file, and its
+ * strict parser.
+ */
 @NullMarked
 package io.pgbaton.cluster.spec;
 

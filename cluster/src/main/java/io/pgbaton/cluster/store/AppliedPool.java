@@ -4,8 +4,8 @@ import io.pgbaton.cluster.domain.Epoch;
 import java.time.Instant;
 
 /**
- * The last epoch that a pool was brought to; never lowered (I7).
+ * The latest epoch that was applied to a pool. It never decreases (I7).
  *
- * @param target {@code host:port} that its write route leads to
+ * @param target the {@code host:port} to which the pool routes writes
  */
 public record AppliedPool(Epoch epoch, String target, String by, Instant at) {}

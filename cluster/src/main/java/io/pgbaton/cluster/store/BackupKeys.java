@@ -4,35 +4,40 @@ import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.RunKind;
 import java.time.Instant;
 
-/** Where a cluster's backups stand in the store; all of it is about one cluster. */
+/** The etcd keys for backups and restore drills. Each key belongs to one cluster. */
 public final class BackupKeys {
 
     private BackupKeys() {}
 
-    /** What was served of a schedule. */
+    /** The latest due time of a schedule that has been handled. */
     public record Served(Instant due) {}
 
-    /** Everything about the backups of one cluster. */
+    /** Returns the prefix of all backup keys of one cluster. */
     public static String prefix(String cluster) {
         return Key.ROOT + "backups/" + cluster + "/";
     }
 
-    /** Leased: which scheduler looks after the cluster. */
+    /** Returns the leased key that names the cluster's active backup-scheduler. */
     public static Key<Member> scheduler(String cluster) {
         return new Key<>(prefix(cluster) + "scheduler", Member.class);
     }
 
-    /** The newest run of a kind. */
+    /** Returns the key of the latest backup or restore drill. */
     public static Key<BackupRun> run(String cluster, RunKind kind) {
         return new Key<>(prefix(cluster) + kind.word(), BackupRun.class);
     }
 
-    /** The newest run of a kind that went well, whatever has failed since. */
+    /**
+     * Returns the key of the latest successful backup or restore drill, which later failures do not
+     * overwrite.
+     */
     public static Key<BackupRun> succeeded(String cluster, RunKind kind) {
         return new Key<>(prefix(cluster) + kind.word() + "-succeeded", BackupRun.class);
     }
 
-    /** The newest due time that was served, or passed over for a newer one. */
+    /**
+     * Returns the key of the latest due time that was handled, or skipped in favor of a later one.
+     */
     public static Key<Served> served(String cluster, RunKind kind) {
         return new Key<>(prefix(cluster) + kind.word() + "-served", Served.class);
     }

@@ -5,10 +5,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What a person has taken out of a pool, and only a person puts back.
+ * The parts of a pool that an operator has manually taken out of service. Only an operator puts
+ * them back.
  *
- * @param names databases of a PgBouncer that are paused, or standbys that a pgpool does not use
- * @param by the configurator that noticed
+ * @param names the paused databases of a PgBouncer, or the detached standbys of a pgpool
+ * @param by the pool-configurator that detected the change
  */
 public record ByHand(SortedSet<String> names, String by, Instant at) {
     public ByHand {

@@ -4,11 +4,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One write of a guarded transaction, which holds only if the key is as it was read.
+ * One write in an etcd transaction. The transaction succeeds only if the key has not changed since
+ * it was read.
  *
- * @param expectedModRevision the revision that was read; 0: the key must not exist
+ * @param expectedModRevision the revision that was read; 0 if the key must not exist
  * @param value the new value; null deletes the key
- * @param lease bind the key to this lease; 0: to none
+ * @param lease the lease to attach the key to; 0 for none
  */
 public record Change<T>(Key<T> key, long expectedModRevision, @Nullable T value, long lease) {
 
@@ -20,7 +21,10 @@ public record Change<T>(Key<T> key, long expectedModRevision, @Nullable T value,
         return new Change<>(key, old.modRevision(), value, 0);
     }
 
-    /** In the place of what was read of it before, if anything. */
+    /**
+     * Returns a change that replaces the value that was read before, or creates the key if it was
+     * absent.
+     */
     public static <T> Change<T> put(Key<T> key, Optional<Versioned<T>> before, T value) {
         return new Change<>(key, before.map(Versioned::modRevision).orElse(0L), value, 0);
     }
@@ -29,7 +33,7 @@ public record Change<T>(Key<T> key, long expectedModRevision, @Nullable T value,
         return new Change<>(key, old.modRevision(), null, 0);
     }
 
-    /** This change, its key bound to a lease. */
+    /** Returns a copy of this change that attaches the key to a lease. */
     public Change<T> leased(long id) {
         return new Change<>(key, expectedModRevision, value, id);
     }

@@ -4,10 +4,10 @@ import io.pgbaton.cluster.domain.Epoch;
 import java.time.Instant;
 
 /**
- * A pool that one configurator gives its orders to, since an order that is given twice costs its
- * clients their sessions.
+ * A pool-configurator's exclusive claim to send commands to a pool. The claim is needed because
+ * sending the same command twice would disconnect the pool's clients.
  *
- * @param epoch whose primary it is led to
- * @param by the configurator that orders
+ * @param epoch the epoch whose primary the pool is routed to
+ * @param by the pool-configurator that holds the claim
  */
 public record ClaimedPool(Epoch epoch, String by, Instant at) {}

@@ -15,11 +15,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store has about every cluster, kept up to date by a {@link Replica}.
+ * Provides a current view of every cluster's keys in etcd, kept up to date by a {@link Replica}.
  *
- * <p>The consumer hears of each cluster in order, on a virtual thread of that cluster, where it may
- * block: what happens meanwhile is told as one newest view. While the store is away the last views
- * stay, and {@link #age} says how old they may be.
+ * <p>The consumer receives each cluster's views in order, on a virtual thread for that cluster, and
+ * may block. Changes that occur in the meantime are merged into one view with the latest state.
+ * While etcd is unavailable, the last views are kept, and {@link #age} reports how stale they may
+ * be.
  */
 public final class ClusterFeed implements AutoCloseable {
 
@@ -35,20 +36,20 @@ public final class ClusterFeed implements AutoCloseable {
     private volatile Consumer<ClusterView> lost = view -> {};
 
     /**
-     * Of cluster files as this version reads them.
+     * Creates a feed that parses cluster files with this version's reader.
      *
-     * @param onChange told of each cluster that changed, and once of each that is there at first; a
-     *     cluster of which nothing is left has a view without any part
+     * @param onChange called once for each existing cluster and then whenever a cluster changes; a
+     *     cluster without any remaining keys is reported as an empty view
      */
     public ClusterFeed(Store store, Consumer<ClusterView> onChange) {
         this(store, stored -> ClusterSpecReader.stored(stored.yaml()), onChange);
     }
 
     /**
-     * A feed whose cluster files this function reads.
+     * Creates a feed that parses cluster files with the given function.
      *
-     * @param specReader reads a stored cluster file; what it throws becomes the view's {@code
-     *     specError}
+     * @param specReader parses a stored cluster file; an exception that it throws becomes the
+     *     view's {@code specError}
      */
     public ClusterFeed(
             Store store,
@@ -75,14 +76,15 @@ public final class ClusterFeed implements AutoCloseable {
     }
 
     /**
-     * Told of each cluster as it was, when the store is back with older data or none; before any
-     * view changes, and again where it throws {@link StoreUnavailable}.
+     * Sets the action to run when etcd comes back with older data or none. The action receives the
+     * last view of each cluster before any view changes, and is called again if it throws {@link
+     * StoreUnavailable}.
      */
     public void onLoss(Consumer<ClusterView> action) {
         lost = action;
     }
 
-    /** Begins to read; returns at once, also when the store is away. */
+    /** Starts reading etcd in the background. Returns immediately, even if etcd is unavailable. */
     public void start() {
         Thread.startVirtualThread(
                 () -> {
@@ -91,32 +93,34 @@ public final class ClusterFeed implements AutoCloseable {
                 });
     }
 
-    /** The views by cluster name, as they are now. */
+    /** Returns the current views by cluster name. */
     public Map<String, ClusterView> views() {
         return Map.copyOf(views);
     }
 
-    /** The view of one cluster; empty when the store has nothing of it, or was never reached. */
+    /**
+     * Returns the view of one cluster; empty if etcd has no keys for it or has never been reached.
+     */
     public Optional<ClusterView> view(String cluster) {
         return Optional.ofNullable(views.get(cluster));
     }
 
-    /** Whether everything was read at least once. */
+    /** Returns whether all keys have been read at least once. */
     public boolean loaded() {
         return replica.loaded();
     }
 
-    /** How long ago the store was last known to answer; very long before it ever did. */
+    /** Returns the time since etcd last responded, or a very long duration if it never has. */
     public Duration age() {
         return replica.age();
     }
 
-    /** Whether the store answered within the last 3 s. */
+    /** Returns whether etcd has responded within the last 3 s. */
     public boolean fresh() {
         return age().compareTo(FRESH) < 0;
     }
 
-    /** Has everything read again soon. */
+    /** Requests that all keys be read again soon. */
     public void refresh() {
         replica.refresh();
     }
@@ -162,7 +166,7 @@ public final class ClusterFeed implements AutoCloseable {
         return parts.computeIfAbsent(cluster, c -> new ClusterParts(c, specReader));
     }
 
-    /** Which cluster and which part of it a key is. */
+    /** The path of an etcd key, split into the cluster's name and the rest. */
     private record Place(String cluster, String part) {
 
         static @Nullable Place of(String path) {

@@ -25,22 +25,23 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one cluster as they come in: a value that does not read leaves the one before in
- * force. Not thread-safe.
+ * Accumulates the etcd keys of one cluster as they arrive. If a value cannot be parsed, the
+ * previous one stays in effect. Not thread-safe.
  */
 final class ClusterParts {
 
     private static final Logger LOG = Logger.getLogger(ClusterParts.class);
 
-    /** The keys that together say what is declared. */
+    /** The keys that together make up the cluster's declared configuration. */
     private static final Set<String> DECLARING = Set.of("spec", "file", "members");
 
     /**
-     * What stays in force when the store has lost it: who is declared, and whom clients are led to.
+     * The keys whose cached values stay in effect if etcd loses them: the declared configuration,
+     * and the topology by which clients are routed.
      */
     private static final Set<String> LASTING = Set.of("spec", "file", "members", "topology");
 
-    /** What changes while the write role moves. */
+    /** The types of the values that change during a failover or switchover. */
     static final List<Class<?>> MOVING =
             List.of(
                     Suspicion.class,
@@ -63,11 +64,11 @@ final class ClusterParts {
     }
 
     /**
-     * Takes in what became of a key.
+     * Applies a change to one key.
      *
-     * @param part what follows the cluster's prefix
-     * @param json null: the key is gone
-     * @return whether it may have changed the view
+     * @param part the key's path after the cluster's prefix
+     * @param json the new value; null if the key was deleted
+     * @return whether the view may have changed
      */
     boolean take(String part, @Nullable String json, long createRevision, long modRevision) {
         Class<?> type = typeOf(part);
@@ -94,14 +95,19 @@ final class ClusterParts {
     }
 
     /**
-     * The store has lost its data, or has older ones: any value that it has counts. What it has not
-     * is over, but for what is lasting.
+     * Prepares for reloading after etcd has lost its data or reverted to older data. Any value that
+     * etcd has now replaces the cached one. Keys that etcd lacks are dropped, except for those in
+     * {@link #LASTING}.
      */
     void outlive() {
         values.keySet().stream().filter(LASTING::contains).forEach(outlived::add);
     }
 
-    /** The file in force is told by revisions, so those of two lives never stand side by side. */
+    /**
+     * Drops the values cached from before etcd's data loss that the given key supersedes. The
+     * current cluster file is selected by revision, so keys from before and after the loss must
+     * never be mixed.
+     */
     private void replaceOutlived(String part) {
         Set<String> replaced = DECLARING.contains(part) ? DECLARING : Set.of(part);
         values.keySet().removeIf(known -> outlived.contains(known) && replaced.contains(known));

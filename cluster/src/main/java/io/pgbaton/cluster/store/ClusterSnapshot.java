@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the store has of one cluster, in one revision: what is decided by more than one key is
- * decided by keys that stood together.
+ * All etcd keys of one cluster, read at a single revision, so that a decision that depends on
+ * several keys sees a consistent state.
  */
 public final class ClusterSnapshot {
 
@@ -21,13 +21,13 @@ public final class ClusterSnapshot {
         this.entries = entries;
     }
 
-    /** Reads them, once. */
+    /** Reads all keys of a cluster in one request. */
     public static ClusterSnapshot read(Store store, String cluster) {
         return new ClusterSnapshot(
                 store, cluster, store.list(Key.clusterPrefix(cluster)).entries());
     }
 
-    /** Whether the store has nothing of it. */
+    /** Returns whether etcd has no keys for this cluster. */
     public boolean unknown() {
         return entries.isEmpty();
     }
@@ -36,7 +36,7 @@ public final class ClusterSnapshot {
         return cluster;
     }
 
-    /** One of this cluster's keys; empty where it was not there. */
+    /** Returns one of this cluster's keys; empty if it did not exist. */
     public <T> Optional<Versioned<T>> get(Key<T> key) {
         return entries.stream()
                 .filter(entry -> entry.path().equals(key.path()))
@@ -44,7 +44,7 @@ public final class ClusterSnapshot {
                 .map(entry -> store.read(entry, key.type()));
     }
 
-    /** The cluster file. */
+    /** Returns the stored cluster file. */
     public DeclaredFile declared() {
         return new DeclaredFile(
                 get(Key.spec(cluster)).orElse(null),
@@ -72,7 +72,7 @@ public final class ClusterSnapshot {
         return servers == null ? declared : servers.effective();
     }
 
-    /** The values of all keys below a prefix of this cluster's, sorted by key. */
+    /** Returns the values of this cluster's keys that have the given prefix, sorted by key. */
     public <T> List<T> values(String prefix, Class<T> type) {
         return entries.stream()
                 .filter(entry -> entry.path().startsWith(prefix))

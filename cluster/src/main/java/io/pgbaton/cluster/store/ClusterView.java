@@ -14,13 +14,15 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the store has about one cluster, at one revision; each part absent until it is written.
+ * The state of one cluster in etcd at one revision. Each part is null until its key has been
+ * written.
  *
- * @param revision the store's revision that this view includes everything up to
- * @param spec the newest spec that reads without error, with each node at the address where it was
- *     last identified
+ * @param revision the etcd revision up to which this view includes all changes
+ * @param spec the latest cluster file that parses without error, with each node at the address
+ *     where it was last identified
  * @param servers the identified servers; null if servers are not identified
- * @param specError why the newest stored spec does not read, if so; the previous one stays in force
+ * @param specError why the latest stored cluster file cannot be parsed, in which case the previous
+ *     one stays in effect; null otherwise
  */
 public record ClusterView(
         String name,
@@ -41,19 +43,19 @@ public record ClusterView(
         @Nullable Versioned<SiteTake> siteTake,
         @Nullable KnownServers servers) {
 
-    /** Whether a recovery is running: its journal is in no terminal phase. */
+    /** Returns whether a recovery is running, that is, the journal is not in a terminal phase. */
     public boolean recovering() {
         return journal != null && !journal.value().phase().terminal();
     }
 
-    /** Whether the primary is at the other site. */
+    /** Returns whether the primary is at the other site. */
     public boolean follows() {
         return spec != null && topology != null && spec.isFar(topology.value().primary());
     }
 
     /**
-     * Whether there is no primary to rely on here: the role moves, is at the other site, or older
-     * data are restored.
+     * Returns whether this site has no stable primary: a failover or switchover is running, the
+     * primary is at the other site, or an in-place restore is running.
      */
     public boolean unsettled() {
         return recovering() || follows() || (restoration != null && !restoration.value().over());

@@ -3,14 +3,14 @@ package io.pgbaton.cluster.store;
 import java.util.Set;
 
 /**
- * A pool-configurator.
+ * The registration of a pool-configurator in etcd.
  *
- * @param id its configured instance name
- * @param pools the names of the pools that it leads; empty: all
+ * @param id the configured instance name
+ * @param pools the names of the pools that it manages; empty for all
  */
 public record Configurator(String id, Set<String> pools) {
 
-    /** Whether it leads a pool of this name. */
+    /** Returns whether this pool-configurator manages the named pool. */
     public boolean leads(String pool) {
         return pools.isEmpty() || pools.contains(pool);
     }

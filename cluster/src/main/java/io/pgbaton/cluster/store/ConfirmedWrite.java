@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Writes keys that no fence guards, and reads them back when no answer came: then they may have
- * been written.
+ * Writes etcd keys that are not guarded by a decider's fence. If no response arrives, the write may
+ * still have been applied, so the key is read back to find out.
  */
 public final class ConfirmedWrite {
 
     private ConfirmedWrite() {}
 
     /**
-     * Writes one key in the place of what was read of it before, as {@link #commit} does.
+     * Writes one key in place of the value that was read before, as {@link #commit} does.
      *
-     * @return its new revision; empty when someone else changed it meanwhile
+     * @return the key's new revision; empty if another writer changed the key in the meantime
      */
     public static <T> OptionalLong put(
             Store store, Key<T> key, Optional<Versioned<T>> before, T value) {
@@ -25,19 +25,19 @@ public final class ConfirmedWrite {
     /**
      * Writes one key.
      *
-     * @return its new revision; empty when someone else changed it meanwhile
-     * @throws StoreUnavailable when it is unknown whether it was written
+     * @return the key's new revision; empty if another writer changed the key in the meantime
+     * @throws StoreUnavailable if it is unknown whether the key was written
      */
     public static OptionalLong commit(Store store, Change<?> change) {
         return commit(store, List.of(change));
     }
 
-    /** Writes several keys, all or none, and answers as {@link #commit(Store, Change)} does. */
+    /** Writes several keys atomically. The result is as for {@link #commit(Store, Change)}. */
     public static OptionalLong commit(Store store, List<Change<?>> changes) {
         try {
             return store.commit(null, changes);
         } catch (StoreUnavailable e) {
-            // All or none: one of them tells.
+            // The transaction is atomic, so it is enough to read back one key.
             return written(store, changes.getFirst()).orElseThrow(() -> e);
         }
     }

@@ -5,8 +5,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands values to a consumer one at a time, on virtual threads of its own; what comes in while it
- * is busy is replaced by what comes after, so a slow consumer sees the newest next.
+ * Passes values to a consumer one at a time, on separate virtual threads. While the consumer is
+ * busy, each new value replaces the waiting one, so a slow consumer always gets the latest value
+ * next.
  */
 final class Conflated<T> {
 

@@ -4,17 +4,21 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Somebody's word that a cluster may go on by what its nodes have on record, above every epoch that
- * they know of, because etcd was lost or was put back from an older copy. Gone once it does.
+ * An operator's consent to resume managing a cluster from the state recorded on its nodes, because
+ * etcd's data was lost or restored from an older copy. The cluster resumes in an epoch above all
+ * that the nodes know, and the key is then deleted.
  *
- * @param author who gave it
+ * @param author the operator who gave the consent
  */
 public record Consent(String author, Instant at) {
 
-    /** What was found then need not be so any more. */
+    /**
+     * How long a consent is valid. It expires because the state that it was based on may have
+     * changed.
+     */
     private static final Duration HOLDS = Duration.ofHours(1);
 
-    /** Whether it counts still. */
+    /** Returns whether this consent is still valid. */
     public boolean holds(Instant now) {
         return now.isBefore(at.plus(HOLDS));
     }

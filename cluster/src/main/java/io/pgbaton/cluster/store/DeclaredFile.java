@@ -11,23 +11,24 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster file in the store. It stands under {@code spec}, where services of the first release
- * read it; one with parts that they do not know stands whole under {@code file}, and under {@code
- * spec} without those parts ({@link FirstReleaseFormat}), or not at all.
+ * A cluster file as stored in etcd. It is normally stored under {@code spec}, where services of the
+ * first release read it. A file with parts that they do not know is stored in full under {@code
+ * file}; {@code spec} then has a version without those parts ({@link FirstReleaseFormat}), or is
+ * absent.
  *
- * <p>The first release's {@code apply} writes {@code spec} alone: whichever was applied last is in
- * force.
+ * <p>The first release's {@code apply} writes only {@code spec}, so whichever key was written last
+ * is the current one.
  *
- * @param spec what stands under {@code spec}
- * @param file what stands under {@code file}
- * @param members the nodes, where the file does not list them
+ * @param spec the value of the key {@code spec}
+ * @param file the value of the key {@code file}
+ * @param members the nodes, if the file does not list them
  */
 public record DeclaredFile(
         @Nullable Versioned<StoredSpec> spec,
         @Nullable Versioned<StoredSpec> file,
         @Nullable Versioned<Members> members) {
 
-    /** Of one cluster, read now. */
+    /** Reads the stored file of one cluster from etcd. */
     public static DeclaredFile of(Store store, String cluster) {
         return new DeclaredFile(
                 store.get(Key.spec(cluster)).orElse(null),
@@ -35,14 +36,14 @@ public record DeclaredFile(
                 store.get(Key.members(cluster)).orElse(null));
     }
 
-    /** The text that is in force; empty where nothing is declared. */
+    /** Returns the current cluster file's text; empty if none is stored. */
     public Optional<StoredSpec> inForce() {
         boolean whole = file != null && (spec == null || file.modRevision() >= spec.modRevision());
         return Optional.ofNullable(whole ? file : spec).map(Versioned::value);
     }
 
     /**
-     * What is declared by it; empty where nothing is.
+     * Parses the current cluster file; returns empty if none is stored.
      *
      * @throws RuntimeException as {@link ClusterSpecReader#stored} does
      */
@@ -50,7 +51,10 @@ public record DeclaredFile(
         return inForce().map(stored -> whole(ClusterSpecReader.stored(stored.yaml())));
     }
 
-    /** What is declared by it; empty where nothing is, or this version cannot read it. */
+    /**
+     * Parses the current cluster file; returns empty if none is stored or this version cannot parse
+     * it.
+     */
     public Optional<ClusterSpec> readable() {
         try {
             return read();
@@ -59,7 +63,7 @@ public record DeclaredFile(
         }
     }
 
-    /** A spec that was read of it, with its nodes. */
+    /** Adds the discovered members to a parsed cluster file that does not list its nodes. */
     ClusterSpec whole(ClusterSpec read) {
         return read.engine().findsNodes() && members != null
                 ? read.withNodes(members.value().nodes())
@@ -67,9 +71,9 @@ public record DeclaredFile(
     }
 
     /**
-     * How another file takes its place, once the package {@code apply} has checked it: to be
-     * written in one transaction, in this order, so that whoever watches key by key sees the old
-     * file or the new one.
+     * Returns the changes that replace this file with another one, which the package {@code apply}
+     * has validated. Write them in one transaction and in this order, so that a watcher that
+     * processes one key at a time sees either the old file or the new one.
      */
     public List<Change<?>> replacedBy(StoredSpec next, ClusterSpec read) {
         Optional<String> first = FirstReleaseFormat.of(next.yaml(), read);
@@ -84,7 +88,8 @@ public record DeclaredFile(
         change(Key.file(read.name()), file, whole ? null : next)
                 .ifPresent(change -> changes.add(whole ? changes.size() : 0, change));
         if (members != null) {
-            // Members that are gone are forgotten; the others are written anew at once.
+            // Deleting the list forgets members that have disappeared. The others are written again
+            // immediately.
             changes.add(Change.delete(Key.members(read.name()), members));
         }
         return changes;

@@ -6,21 +6,24 @@ import io.pgbaton.events.EventCodec;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** How values stand in the store: as those of events do, times as ISO 8601, absent for null. */
+/**
+ * Converts the values stored in etcd to and from JSON. The format is the same as for events: times
+ * are in ISO 8601, and null fields are omitted.
+ */
 public final class Json {
 
     private static final ObjectMapper MAPPER = EventCodec.json();
 
     private Json() {}
 
-    /** The mapper itself, for printing. */
+    /** Returns the underlying mapper, for printing values. */
     public static ObjectMapper mapper() {
         return MAPPER;
     }
 
     /**
-     * Has the mapper look at types now. Otherwise it does so when it first meets one, which takes
-     * some tenths of a second in the midst of a failover.
+     * Makes the mapper introspect the given types now. It would otherwise do so on first use, which
+     * adds several tenths of a second to a failover.
      */
     static void prepare(List<Class<?>> types) {
         types.forEach(
@@ -39,9 +42,9 @@ public final class Json {
     }
 
     /**
-     * Reads a value.
+     * Parses a JSON value.
      *
-     * @throws IllegalArgumentException with the position in the text
+     * @throws IllegalArgumentException if the text is invalid; the message includes the position
      */
     public static <T> T read(String json, Class<T> type) {
         try {

@@ -28,109 +28,120 @@ import io.pgbaton.cluster.domain.UpgradedNode;
 import java.time.Instant;
 
 /**
- * A key of the store with the type of its value; paths as architecture.md lists them.
+ * An etcd key together with the type of its value. architecture.md lists the paths.
  *
- * @param path the whole key
- * @param type the record that its JSON is read into
+ * @param path the full key
+ * @param type the record that the key's JSON value is parsed into
  */
 public record Key<T>(String path, Class<T> type) {
 
-    /** What all of pgbaton's keys begin with. */
+    /** The prefix of all of pgbaton's etcd keys. */
     public static final String ROOT = "/pgbaton/v1/";
 
-    /** Everything below one cluster. */
+    /** Returns the prefix of one cluster's keys. */
     public static String clusterPrefix(String cluster) {
         return clustersPrefix() + cluster + "/";
     }
 
-    /** All clusters. */
+    /** Returns the common prefix of all clusters' keys. */
     public static String clustersPrefix() {
         return ROOT + "clusters/";
     }
 
-    /** The live monitors, leased. */
+    /** Returns the prefix of the leased keys of running health-monitors. */
     public static String monitorsPrefix() {
         return ROOT + "monitors/";
     }
 
-    /** The live coordinators, leased. */
+    /** Returns the prefix of the leased keys of running failover-coordinators. */
     public static String coordinatorsPrefix() {
         return ROOT + "coordinators/";
     }
 
-    /** The pools of a cluster. */
+    /** Returns the prefix of the keys that record the epoch applied to each pool of a cluster. */
     public static String poolsPrefix(String cluster) {
         return ROOT + "pools/" + cluster + "/";
     }
 
-    /** The pools of a cluster whose clients queue for an epoch that is not sealed yet. */
+    /**
+     * Returns the prefix of the keys for a cluster's pools that have paused their clients for an
+     * epoch that is not sealed yet.
+     */
     public static String pausesPrefix(String cluster) {
         return ROOT + "pauses/" + cluster + "/";
     }
 
-    /** The alerts of all clusters that stand. */
+    /** Returns the prefix of the firing alerts of all clusters. */
     public static String alertsPrefix() {
         return ROOT + "alerts/";
     }
 
-    /** The alerts of a cluster that stand. */
+    /** Returns the prefix of one cluster's firing alerts. */
     public static String alertsPrefix(String cluster) {
         return alertsPrefix() + cluster + "/";
     }
 
-    /** An alert that stands. */
+    /** Returns the key of one firing alert. */
     public static Key<StandingAlert> alert(String cluster, String alert, String subject) {
         return new Key<>(alertsPrefix(cluster) + alert + "/" + subject, StandingAlert.class);
     }
 
-    /** The epochs of a cluster. */
+    /** Returns the prefix of a cluster's epoch records. */
     public static String epochsPrefix(String cluster) {
         return clusterPrefix(cluster) + "epochs/";
     }
 
-    /** The declared cluster: the YAML text as it was applied. */
+    /** Returns the key of the cluster file, which holds the YAML text as it was applied. */
     public static Key<StoredSpec> spec(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "spec", StoredSpec.class);
     }
 
-    /** A declared cluster with parts that the first release does not know; see DeclaredFile. */
+    /**
+     * Returns the key of a cluster file with parts that the first release does not know; see {@link
+     * DeclaredFile}.
+     */
     public static Key<StoredSpec> file(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "file", StoredSpec.class);
     }
 
-    /** The cluster file as a tool, such as a playbook, has applied it last. */
+    /** Returns the key of the cluster file that a tool, such as a playbook, applied last. */
     public static Key<StoredSpec> appliedBy(String cluster, String tool) {
         return new Key<>(clusterPrefix(cluster) + "applied/" + tool, StoredSpec.class);
     }
 
-    /** The nodes of a cluster whose file does not list them. */
+    /** Returns the key that lists the nodes of a cluster whose file does not list them. */
     public static Key<Members> members(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "members", Members.class);
     }
 
-    /** The servers that were identified as the cluster's nodes. */
+    /** Returns the key of the servers that were identified as the cluster's nodes. */
     public static Key<Identities> identities(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "identities", Identities.class);
     }
 
-    /** The token of a node's latest start; written on its host. */
+    /**
+     * Returns the key of the token of a node's latest start, which is written from the node's host.
+     */
     public static Key<StartToken> startToken(String cluster, String node) {
         return new Key<>(clusterPrefix(cluster) + "starts/" + node, StartToken.class);
     }
 
-    /** The records of {@code pgbaton apply --trust}. */
+    /** Returns the prefix of the records of {@code pgbaton apply --trust}. */
     public static String overridesPrefix(String cluster) {
         return clusterPrefix(cluster) + "overrides/";
     }
 
-    /** One record of {@code pgbaton apply --trust}; the keys sort by time. */
+    /** Returns the key of one record of {@code pgbaton apply --trust}. These keys sort by time. */
     public static Key<IdentityOverride> override(String cluster, Instant at, String node) {
         return new Key<>(
                 overridesPrefix(cluster) + String.format("%015d/%s", at.toEpochMilli(), node),
                 IdentityOverride.class);
     }
 
-    /** Leased: who decides. Its create revision is the fencing token. */
+    /**
+     * Returns the leased key that names the cluster's decider. Its create revision is the fencing
+     * token.
+     */
     public static Key<Member> decider(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "decider", Member.class);
     }
@@ -139,7 +150,7 @@ public record Key<T>(String path, Class<T> type) {
         return new Key<>(clusterPrefix(cluster) + "topology", Topology.class);
     }
 
-    /** The journal of the running (or last) recovery. */
+    /** Returns the key of the journal of the running or most recent recovery. */
     public static Key<Journal> recovery(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "recovery", Journal.class);
     }
@@ -149,24 +160,27 @@ public record Key<T>(String path, Class<T> type) {
                 epochsPrefix(cluster) + String.format("%012d", epoch.number()), EpochRecord.class);
     }
 
-    /** How nodes of a cluster came back. */
+    /** Returns the prefix of the records of how a cluster's nodes rejoined. */
     public static String rejoinsPrefix(String cluster) {
         return clusterPrefix(cluster) + "rejoins/";
     }
 
-    /** How a node came back into an epoch; written on its host before it starts. */
+    /**
+     * Returns the key that records how a node rejoined in an epoch. It is written from the node's
+     * host before the node starts.
+     */
     public static Key<Rejoin> rejoin(String cluster, Epoch epoch, String node) {
         return new Key<>(
                 rejoinsPrefix(cluster) + String.format("%012d/%s", epoch.number(), node),
                 Rejoin.class);
     }
 
-    /** Leased: the primary is suspected. */
+    /** Returns the leased key that exists while the primary is suspected to have failed. */
     public static Key<Suspicion> suspicion(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "suspicion", Suspicion.class);
     }
 
-    /** What would come of it if one part more were lost. */
+    /** Returns the key of the forecast of what would happen if one more component failed. */
     public static Key<Outlook> outlook(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "outlook", Outlook.class);
     }
@@ -175,99 +189,118 @@ public record Key<T>(String path, Class<T> type) {
         return new Key<>(clusterPrefix(cluster) + "hold", Hold.class);
     }
 
-    /** The newest planned switchover that somebody asked for, with what became of it. */
+    /** Returns the key of the latest planned switchover request and its result. */
     public static Key<SwitchoverRequest> switchover(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "switchover", SwitchoverRequest.class);
     }
 
-    /** The newest failover that somebody ordered by hand, with what became of it. */
+    /** Returns the key of the latest forced failover request and its result. */
     public static Key<FailoverRequest> failover(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "failover", FailoverRequest.class);
     }
 
     /**
-     * A person's consent to continue from the nodes' own records, as etcd's are lost or too old.
+     * Returns the key of an operator's consent to continue from the nodes' own records, because
+     * etcd's data is lost or outdated.
      */
     public static Key<Consent> consent(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "consent", Consent.class);
     }
 
-    /** That the cluster's keys were put back from a file, and may be too old. */
+    /**
+     * Returns the key that flags a cluster's keys as restored from an older copy, and therefore
+     * possibly outdated.
+     */
     public static Key<PutBack> putBack(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "put-back", PutBack.class);
     }
 
-    /** The newest rolling restart that somebody asked for, with how far it is. */
+    /** Returns the key of the latest rolling restart request and its progress. */
     public static Key<RestartRequest> restart(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "restart", RestartRequest.class);
     }
 
-    /** The newest order that the cluster goes back in time, with what became of it. */
+    /** Returns the key of the latest in-place restore (PITR) request and its result. */
     public static Key<Restoration> restoration(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "restoration", Restoration.class);
     }
 
-    /** The present passwords of pgbaton's roles; there only while such an order runs. */
+    /**
+     * Returns the key of the current password hashes of pgbaton's roles. It exists only during an
+     * in-place restore.
+     */
     public static Key<RoleSecrets> roleSecrets(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "role-secrets", RoleSecrets.class);
     }
 
-    /** What the nodes of a cluster do for such an order. */
+    /** Returns the prefix of the nodes' progress in an in-place restore. */
     public static String restoredPrefix(String cluster) {
         return clusterPrefix(cluster) + "restored/";
     }
 
-    /** What a node does for such an order; written on its host. */
+    /**
+     * Returns the key of one node's progress in an in-place restore, which is written from the
+     * node's host.
+     */
     public static Key<RestoredNode> restored(String cluster, String node) {
         return new Key<>(restoredPrefix(cluster) + node, RestoredNode.class);
     }
 
-    /** The newest order that a cluster gets another major version, with what became of it. */
+    /** Returns the key of the latest major upgrade request and its result. */
     public static Key<MajorUpgrade> majorUpgrade(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "major-upgrade", MajorUpgrade.class);
     }
 
-    /** How the newest rehearsal of such an order went. */
+    /** Returns the key of the result of the latest major upgrade rehearsal. */
     public static Key<UpgradeRehearsal> rehearsal(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "rehearsal", UpgradeRehearsal.class);
     }
 
-    /** What the nodes of a cluster do for such an order. */
+    /** Returns the prefix of the nodes' progress in a major upgrade. */
     public static String upgradedPrefix(String cluster) {
         return clusterPrefix(cluster) + "upgraded/";
     }
 
-    /** What a node does for such an order; written on its host. */
+    /**
+     * Returns the key of one node's progress in a major upgrade, which is written from the node's
+     * host.
+     */
     public static Key<UpgradedNode> upgraded(String cluster, String node) {
         return new Key<>(upgradedPrefix(cluster) + node, UpgradedNode.class);
     }
 
-    /** What the decider has found out of the two sites, and goes by. */
+    /** Returns the key of the state of the two sites on which the decider bases its decisions. */
     public static Key<SiteRecord> site(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "site", SiteRecord.class);
     }
 
-    /** Both sites as the decider saw them last. */
+    /** Returns the key of the decider's latest status report on both sites. */
     public static Key<SiteReport> siteReport(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "site-report", SiteReport.class);
     }
 
-    /** The newest order that this site is to serve, with what became of it. */
+    /** Returns the key of the latest request to make this site active, and its result. */
     public static Key<SiteTake> siteTake(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "site-take", SiteTake.class);
     }
 
-    /** The automatic failovers of all clusters that were begun lately. */
+    /** Returns the key that lists the recent automatic failovers of all clusters. */
     public static Key<FleetLedger> fleet() {
         return new Key<>(ROOT + "fleet/recoveries", FleetLedger.class);
     }
 
-    /** The newest refusal of the decider, so that `status` can say why nothing happens. */
+    /**
+     * Returns the key of the decider's latest refusal, from which {@code status} explains why no
+     * action is taken.
+     */
     public static Key<Refusal> refusal(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "refusal", Refusal.class);
     }
 
-    /** What the decider holds of a primary that is not healthy; absent while it is. */
+    /**
+     * Returns the key of the decider's verdict on an unhealthy primary. The key is absent while the
+     * primary is healthy.
+     */
     public static Key<StandingVerdict> verdict(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "verdict", StandingVerdict.class);
     }
@@ -276,7 +309,7 @@ public record Key<T>(String path, Class<T> type) {
         return new Key<>(monitorsPrefix() + vantage + "/" + id, Member.class);
     }
 
-    /** The vantage in the path of a monitor's key. */
+    /** Extracts the vantage from the path of a health-monitor's key. */
     public static String vantage(String monitorPath) {
         String rest = monitorPath.substring(monitorsPrefix().length());
         return rest.substring(0, rest.indexOf('/'));
@@ -286,12 +319,15 @@ public record Key<T>(String path, Class<T> type) {
         return new Key<>(coordinatorsPrefix() + id, Member.class);
     }
 
-    /** The pool-configurators that run, leased. */
+    /** Returns the prefix of the leased keys of running pool-configurators. */
     public static String configuratorsPrefix() {
         return ROOT + "configurators/live/";
     }
 
-    /** Those that have ever run, so that one is missed. */
+    /**
+     * Returns the prefix of the keys of all pool-configurators that have ever run, by which a
+     * missing one is detected.
+     */
     public static String configuratorsKnownPrefix() {
         return ROOT + "configurators/known/";
     }
@@ -300,7 +336,9 @@ public record Key<T>(String path, Class<T> type) {
         return new Key<>(configuratorsPrefix() + id, Configurator.class);
     }
 
-    /** See {@link #configuratorsKnownPrefix}. */
+    /**
+     * Returns the permanent key of one pool-configurator; see {@link #configuratorsKnownPrefix}.
+     */
     public static Key<Configurator> knownConfigurator(String id) {
         return new Key<>(configuratorsKnownPrefix() + id, Configurator.class);
     }
@@ -313,12 +351,18 @@ public record Key<T>(String path, Class<T> type) {
         return new Key<>(pausesPrefix(cluster) + pool, PausedPool.class);
     }
 
-    /** What a person has taken out of a pool. */
+    /**
+     * Returns the key that lists the databases or standbys of a pool that an operator has paused or
+     * detached.
+     */
     public static Key<ByHand> byHand(String cluster, String pool) {
         return new Key<>(ROOT + "by-hand/" + cluster + "/" + pool, ByHand.class);
     }
 
-    /** Who gives a pool its orders, where only one may. */
+    /**
+     * Returns the key that names the pool-configurator that may send commands to a pool, for pools
+     * that allow only one.
+     */
     public static Key<ClaimedPool> poolClaim(String cluster, String pool) {
         return new Key<>(ROOT + "turns/" + cluster + "/" + pool, ClaimedPool.class);
     }

@@ -13,22 +13,23 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys below a prefix as lists and a watch tell of them, in whatever order: a list has all up
- * to its revision, and a change counts where nothing newer is known. Not thread-safe.
+ * Merges listings and watch events, which may arrive in any order, into the current state of the
+ * etcd keys under a prefix. A listing is complete up to its revision, and an event is applied only
+ * if nothing newer is known about its key. Not thread-safe.
  */
 final class KnownKeys {
 
     private final TreeMap<String, RawEntry> entries = new TreeMap<>();
 
-    /** What has gone since the last list, with the revision that took it away. */
+    /** The keys deleted since the last listing, each with the revision of its deletion. */
     private final Map<String, Long> gone = new HashMap<>();
 
-    /** The revision of the last list. */
+    /** The revision of the last listing. */
     private long listed;
 
     private long newest;
 
-    /** The highest revision that the store is known to have had. */
+    /** Returns the highest revision that etcd is known to have reached. */
     long newest() {
         return newest;
     }
@@ -41,7 +42,7 @@ final class KnownKeys {
         return List.copyOf(entries.subMap(prefix, prefix + Character.MAX_VALUE).values());
     }
 
-    /** Takes in what a watch tells; whether it was news. */
+    /** Applies a watch event, and returns whether it was newer than the known state. */
     boolean take(KeyChange change) {
         newest = Math.max(newest, change.modRevision());
         String path = change.path();
@@ -58,7 +59,9 @@ final class KnownKeys {
         return true;
     }
 
-    /** Takes in a list that contradicts nothing; what it has changed. */
+    /**
+     * Applies a listing that is consistent with the known state, and returns the resulting changes.
+     */
     List<KeyChange> take(Snapshot list) {
         List<KeyChange> changes = new ArrayList<>();
         Set<String> present = new HashSet<>();
@@ -82,10 +85,10 @@ final class KnownKeys {
     }
 
     /**
-     * Takes in the first list of a store that has lost data: what was known is compared with
-     * nothing any more.
+     * Discards the known state and applies the first listing after etcd has lost data.
      *
-     * @return that what it has not is gone, and then all that it has
+     * @return a deletion for each known key that the listing lacks, followed by all keys in the
+     *     listing
      */
     List<KeyChange> begin(Snapshot list) {
         Set<String> before = new HashSet<>(entries.keySet());
@@ -102,11 +105,12 @@ final class KnownKeys {
     }
 
     /**
-     * Whether a list shows that the store has lost data: it is older than what was known before it
-     * was asked for, or what it has of some key cannot follow from that. Only the first shows where
-     * the store has not moved on since, nor was put back with its revisions raised.
+     * Returns whether a listing shows that etcd has lost data. It does if its revision is below the
+     * one known before it was requested, or if one of its keys is inconsistent with the known
+     * state. The revision alone reveals the loss only if etcd has not advanced since, and was not
+     * restored with raised revisions.
      *
-     * @param known {@link #newest} before the list was asked for
+     * @param known the value of {@link #newest} before the listing was requested
      */
     boolean contradicts(Snapshot list, long known) {
         return list.revision() < known
@@ -119,9 +123,9 @@ final class KnownKeys {
             return !entry.equals(entries.get(entry.path()));
         }
         return entry.modRevision() < known
-                // The store had a newer one by then.
+                // etcd already had a newer value at the listing's revision.
                 ? known <= at
-                // The last list would have had it.
+                // The previous listing should have contained this value.
                 : entry.modRevision() <= listed;
     }
 
@@ -130,7 +134,10 @@ final class KnownKeys {
         entries.put(entry.path(), entry);
     }
 
-    /** That of the last change that is known of a key; 0: none since the last list. */
+    /**
+     * Returns the revision of the last known change to a key; 0 if the key is absent and was not
+     * deleted since the last listing.
+     */
     private long revision(String path) {
         RawEntry entry = entries.get(path);
         return entry == null ? gone.getOrDefault(path, 0L) : entry.modRevision();

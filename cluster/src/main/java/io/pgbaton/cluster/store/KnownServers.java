@@ -15,11 +15,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a server that answers at a node's address is the one that was identified as that
- * node (docs/failover.md, I16). Needs no other server to decide, so every service applies it to
- * every new connection.
+ * Decides whether the server that responds at a node's address is the one that was identified as
+ * that node (docs/failover.md, I16). The decision needs no other server, so every service applies
+ * it to every new connection.
  *
- * @param declared the cluster file with the addresses that it declares
+ * @param declared the cluster file, with the addresses as declared
  */
 public record KnownServers(ClusterSpec declared, Identities identities, Topology topology) {
 
@@ -75,7 +75,7 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
         return known == null ? null : known.server();
     }
 
-    /** Returns whether the identified server of a node is this very run. */
+    /** Returns whether a server has the same start time as the node's identified server. */
     public boolean isRecorded(String node, ServerFacts facts) {
         ServerInstance known = server(node);
         return known != null && known.sameRun(facts.instance());
@@ -109,7 +109,10 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
                                         : Optional.empty());
     }
 
-    /** Returns why a server cannot be this node, whatever else is proved or claimed. */
+    /**
+     * Returns why a server cannot be this node, regardless of any other proof or claim; empty if it
+     * can.
+     */
     public Optional<String> contradiction(String node, ServerFacts facts) {
         String system = identities.system();
         if (system != null && !system.equals(facts.system())) {
@@ -130,7 +133,10 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
         return Optional.empty();
     }
 
-    /** Returns an objection if the server poses as the primary, and commits without standbys. */
+    /**
+     * Returns an objection if the server claims to be the primary, but commits without waiting for
+     * standbys although it should.
+     */
     public Optional<String> unarmed(String node, ServerFacts facts) {
         return claimsPrimary(node, facts) && alwaysSynchronous() && !facts.waitsForStandbys()
                 ? Optional.of(
@@ -138,27 +144,31 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
                 : Optional.empty();
     }
 
-    /** A restored copy starts in recovery, and keeps its start time when it is promoted. */
+    /**
+     * Returns an objection if a server at the primary's address is in recovery. A restored copy
+     * starts in recovery, and keeps its start time when it is promoted.
+     */
     private Optional<String> demoted(String node, ServerFacts facts) {
         return isSealedPrimary(node, facts) && facts.standby() && server(node) != null
                 ? Optional.of("it is in recovery, and " + node + " is the primary")
                 : Optional.empty();
     }
 
-    /** Returns whether a server answers in the primary's place, and is not that primary. */
+    /** Returns whether a server responds at the primary's address but is not that primary. */
     public boolean posesAsPrimary(String node, ServerFacts facts) {
         return isSealedPrimary(node, facts) && objection(node, facts).isPresent();
     }
 
-    /** Returns the condition for pools. */
+    /** Returns the condition by which pools recognize the primary. */
     public PrimaryCheck primaryCheck() {
         return new PrimaryCheck(
                 server(topology.primary()), topology.timeline(), alwaysSynchronous());
     }
 
     /**
-     * A server with a later promise has taken part in a later recovery or restore, and the topology
-     * no longer describes it.
+     * Returns whether the topology describes this server as its primary. A server with a later
+     * promise has taken part in a later recovery or restore, so the topology no longer applies to
+     * it.
      */
     private boolean isSealedPrimary(String node, ServerFacts facts) {
         return node.equals(topology.primary()) && facts.promised().compareTo(topology.epoch()) <= 0;

@@ -11,18 +11,18 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has this process take part in the election of a cluster's decider, again and again, until it is
+ * Runs this process's part in the leader election for a cluster's decider, repeatedly, until it is
  * closed.
  *
  * <ol>
- *   <li>While the key is there, somebody decides: wait for its deletion (a watch; a slow timer in
- *       case the watch is mute).
- *   <li>Once it is absent: grant a <em>new</em> lease and create the key, bound to it, in a
- *       transaction that holds only if it is absent still.
- *   <li>Elected: the key's create revision is the fencing token (I1). The term lasts until the
- *       lease is lost or the key is another one.
- *   <li>An answer that did not come is read back; on doubt the lease is revoked, which takes the
- *       key away, or keeps it from being created, and it begins anew.
+ *   <li>While the leader key exists, another process is the leader. Wait for the key's deletion
+ *       with a watch, and poll slowly in case the watch delivers no events.
+ *   <li>Once the key is absent, acquire a <em>new</em> lease and create the key with that lease, in
+ *       a transaction that succeeds only if the key is still absent.
+ *   <li>If elected, the key's create revision is the fencing token (I1). The term lasts until the
+ *       lease is lost or the key is replaced.
+ *   <li>If the transaction gets no response, read the key back. If the outcome is still unknown,
+ *       revoke the lease, which deletes the key or prevents its creation, and start again.
  * </ol>
  */
 public final class LeaderElection implements AutoCloseable {
@@ -31,13 +31,19 @@ public final class LeaderElection implements AutoCloseable {
     private static final Duration SLOW_TIMER = Duration.ofSeconds(5);
     private static final Duration RETRY = Duration.ofMillis(200);
 
-    /** Is told of each term; one call at a time, on a virtual thread of the election. */
+    /**
+     * Receives the start and end of each term, one call at a time, on the election's virtual
+     * thread.
+     */
     public interface Listener {
 
-        /** Elected; should return soon, and must look at the lease before every step it takes. */
+        /**
+         * Called when this process is elected. The listener should return quickly, and must check
+         * the lease before every step that it takes as leader.
+         */
         void onElected(Fence fence, Lease lease);
 
-        /** The term is over: the lease is lost, or the election closed. */
+        /** Called when the term ends, because the lease was lost or the election was closed. */
         void onLost();
     }
 
@@ -54,10 +60,12 @@ public final class LeaderElection implements AutoCloseable {
     private @Nullable AutoCloseable watch;
 
     /**
-     * @param cluster whose decider it would be
+     * Creates an election for a cluster's decider.
+     *
+     * @param cluster the cluster's name
      * @param id this process's configured name
-     * @param address {@code host:port} of its HTTP interface
-     * @param ttl of the lease, whole seconds
+     * @param address {@code host:port} of this process's HTTP interface
+     * @param ttl the time to live of the lease, in whole seconds
      */
     public LeaderElection(
             Store store,
@@ -69,7 +77,10 @@ public final class LeaderElection implements AutoCloseable {
         this(store, Key.decider(cluster), id, address, ttl, listener);
     }
 
-    /** Elects another leader than a decider: whoever has this key. */
+    /**
+     * Creates an election for a leader other than a decider. The leader is the process that holds
+     * the given key.
+     */
     public LeaderElection(
             Store store,
             Key<Member> key,
@@ -81,7 +92,9 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /**
-     * @param slowTimer after which the key is looked at although the watch told nothing
+     * Creates an election with a custom polling interval.
+     *
+     * @param slowTimer the interval at which the key is checked even without a watch event
      */
     LeaderElection(
             Store store,
@@ -101,12 +114,15 @@ public final class LeaderElection implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("election " + key.path()).unstarted(this::run);
     }
 
-    /** Begins to take part; returns at once. */
+    /** Joins the election in the background, and returns immediately. */
     public void start() {
         thread.start();
     }
 
-    /** Takes part no more; deletes its key, so that another is elected without waiting. */
+    /**
+     * Leaves the election. If this process is the leader, its key is deleted, so that another
+     * process is elected without delay.
+     */
     @Override
     public void close() {
         closed = true;
@@ -160,7 +176,9 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    /** Creates the key; the token, or empty when another was faster. */
+    /**
+     * Creates the leader key, and returns the fencing token; empty if another process was faster.
+     */
     private OptionalLong create(Lease lease) {
         boolean decider = key.path().startsWith(Key.clustersPrefix());
         Member self = new Member(id, address, Instant.now(), decider ? true : null);
@@ -185,7 +203,10 @@ public final class LeaderElection implements AutoCloseable {
         listener.onLost();
     }
 
-    /** Whether the key is the one we created; on doubt yes, since the lease decides anyway. */
+    /**
+     * Returns whether the leader key is still the one that this process created. Returns true if
+     * etcd is unavailable, because the lease ends the term in any case.
+     */
     private boolean stillOurs(Fence fence) {
         try {
             return store.get(key).filter(k -> k.createRevision() == fence.token()).isPresent();

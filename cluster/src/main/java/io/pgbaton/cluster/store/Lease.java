@@ -3,22 +3,25 @@ package io.pgbaton.cluster.store;
 import java.time.Duration;
 
 /**
- * A lease that is renewed in the background, each renewal with a deadline. What counts is the
- * holder's own monotonic clock: it ends {@code ttl} after the <em>sending</em> of the last renewal
- * that was answered, whatever the store's callbacks say or when they say it (I1).
+ * An etcd lease that is renewed in the background, with a deadline for each renewal. Its validity
+ * is measured by the holder's own monotonic clock: it ends {@code ttl} after the last acknowledged
+ * renewal was <em>sent</em>, regardless of what etcd's callbacks report or when (I1).
  */
 public interface Lease extends AutoCloseable {
 
-    /** The store's id of it. */
+    /** Returns the lease's ID in etcd. */
     long id();
 
-    /** How long it is surely still held; zero or negative when it is not. */
+    /** Returns how long the lease is guaranteed to remain valid; zero or negative if it is not. */
     Duration remaining();
 
-    /** Called once, soon after it was lost; never called after {@link #close}. */
+    /**
+     * Registers an action that runs once, soon after the lease is lost. It never runs after {@link
+     * #close}.
+     */
     void onLost(Runnable action);
 
-    /** Ends it now (revoked in the store where that is possible). */
+    /** Ends the lease now, and revokes it in etcd if possible. */
     @Override
     void close();
 }

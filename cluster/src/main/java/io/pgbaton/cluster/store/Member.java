@@ -4,11 +4,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live process of pgbaton.
+ * A running pgbaton process, as registered in etcd.
  *
- * @param id its configured instance name
- * @param address {@code host:port} of its HTTP interface, with {@code https://} before it where a
- *     monitor speaks that
+ * @param id the configured instance name
+ * @param address {@code host:port} of its HTTP interface, prefixed with {@code https://} for a
+ *     health-monitor that uses HTTPS
  * @param identifiesServers true for a decider that maintains the identities of servers; null for
  *     earlier releases and for other processes
  */

@@ -4,8 +4,8 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.List;
 
 /**
- * The nodes of a cluster that Patroni runs, as its member keys had them; one that is gone stays, so
- * that it is seen to be down.
+ * The nodes of a Patroni cluster, as read from Patroni's member keys. A member that has disappeared
+ * stays in the list, so that it is shown as down.
  */
 public record Members(List<ClusterSpec.Node> nodes) {
 

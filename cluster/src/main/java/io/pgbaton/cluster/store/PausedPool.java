@@ -4,10 +4,10 @@ import io.pgbaton.cluster.domain.Epoch;
 import java.time.Instant;
 
 /**
- * A pool whose clients queue, and whose last transaction has ended, for the sake of an epoch that
- * is not sealed yet.
+ * The confirmation that a pool has paused for an epoch that is not sealed yet: its clients are
+ * queued, and its last transaction has ended.
  *
  * @param epoch the epoch of the open journal
- * @param by the configurator that saw it
+ * @param by the pool-configurator that confirmed the pause
  */
 public record PausedPool(Epoch epoch, String by, Instant at) {}

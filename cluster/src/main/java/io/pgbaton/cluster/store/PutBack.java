@@ -3,10 +3,10 @@ package io.pgbaton.cluster.store;
 import java.time.Instant;
 
 /**
- * The keys of a cluster are those of an older copy: what they say of epochs and rules may have been
- * overtaken since, so nothing is decided by it before somebody consents.
+ * A flag that a cluster's etcd keys come from an older copy. Their epochs and quorum rules may be
+ * outdated, so no decision is based on them until an operator consents.
  *
- * @param author who put them back, or the coordinator that found out
- * @param saved how old they are: when their file was written, or their topology
+ * @param author the user who restored the keys, or the coordinator that detected the older data
+ * @param saved the age of the keys: when their backup file, or else their topology, was written
  */
 public record PutBack(String author, Instant at, Instant saved) {}

@@ -5,23 +5,23 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * Why the decider does not promote, for the state it saw last.
+ * The reason why the decider does not promote a standby, based on the state that it observed last.
  *
- * @param veto the reason's stable name
- * @param nodes node to what speaks against it
+ * @param veto the stable name of the reason
+ * @param nodes the problem with each node, by node name
  */
 public record Refusal(
         Epoch epoch, String veto, String reason, Map<String, String> nodes, Instant at) {
 
     /**
-     * The veto of a promoted candidate, too, whose marker is acknowledged by too few: {@code
-     * pgbaton node prepare} goes by it.
+     * The veto for too few reachable voters. It also applies when too few voters acknowledge a
+     * promoted candidate's marker, and {@code pgbaton node prepare} relies on that.
      */
     public static final String TOO_FEW_REACHABLE = "too-few-reachable";
 
     /**
-     * The veto of everything while the nodes have on record what the store has not: {@code pgbaton
-     * apply} asks for consent by it.
+     * The veto that blocks all actions while the nodes have recorded a later state than etcd has.
+     * {@code pgbaton apply} asks for an operator's consent when it finds this veto.
      */
     public static final String ETCD_BEHIND = "etcd-behind";
 }

@@ -8,8 +8,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This process' leased key in the store, so that others know that it runs, and where to ask.
- * Written anew whenever the lease was lost. Checked each half second, on a thread of its own.
+ * Maintains this process's leased key in etcd, from which others learn that it is running and at
+ * which address. A separate thread checks the lease every half second, and writes the key again
+ * whenever the lease was lost.
  */
 public final class Registration implements AutoCloseable {
 
@@ -22,15 +23,19 @@ public final class Registration implements AutoCloseable {
     private final Thread thread;
     private @Nullable Lease lease;
 
-    /** Registers, and stays so until it is closed; returns at once. */
+    /**
+     * Registers the process in the background until {@link #close} is called. Returns immediately.
+     */
     public <T> Registration(Store store, Key<T> key, T value) {
         this(store, key, value, null);
     }
 
     /**
-     * Registers, stays so until it is closed, and leaves a mark; returns at once.
+     * Registers the process in the background until {@link #close} is called, and also writes a
+     * permanent key. Returns immediately.
      *
-     * @param mark is written as well, and stays when this process is gone
+     * @param mark a key without a lease that gets the same value and remains after this process has
+     *     stopped
      */
     public <T> Registration(Store store, Key<T> key, T value, @Nullable Key<T> mark) {
         this.store = store;

@@ -15,44 +15,44 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store has below a prefix, held in memory: a watch for the moment, a list now and then
- * for certainty. While the store is away the last state stays, and {@link #answers} and {@link
- * #age} say so.
+ * An in-memory cache of the etcd keys under a prefix. A watch delivers changes promptly, and a
+ * periodic listing catches anything that the watch missed. While etcd is unavailable, the cache
+ * keeps its last state, which {@link #answers} and {@link #age} indicate.
  *
- * <p>It either {@link #follow follows} the store on a thread of its own, or has one thread {@link
- * #read} now and then. All else is thread-safe.
+ * <p>Either call {@link #follow} to update the cache on its own thread, or call {@link #read}
+ * periodically from a single thread. All other methods are thread-safe.
  */
 public final class Replica implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(Replica.class);
     private static final Duration RETRY = Duration.ofMillis(250);
 
-    /** Between two looks whether the store answers. */
+    /** The interval between checks of whether etcd responds. */
     private static final Duration LOOK = Duration.ofMillis(500);
 
-    /** Is told on the replica's threads, and must not block them. */
+    /** Receives notifications on the cache's threads, and must not block them. */
     @FunctionalInterface
     public interface Listener {
 
-        /** Keys have changed; in order, one call at a time. */
+        /** Called when keys have changed. The calls are made in order, one at a time. */
         void changed(News news);
 
         /**
-         * The store is back with older data, or none; before anything changes here, where it may
-         * block. Called again, soon, where it throws {@link StoreUnavailable}.
+         * Called when etcd has come back with older data or none, before the cache changes. This
+         * method may block. If it throws {@link StoreUnavailable}, it is called again soon.
          */
         default void lost() {}
 
-        /** The store was listed, or does not answer. */
+        /** Called after the keys were listed, or when etcd does not respond. */
         default void looked() {}
     }
 
     /**
-     * Changes that were found at once.
+     * A batch of changes that were detected together.
      *
-     * @param revision the store's revision that nothing is missing up to
-     * @param anew whether the store has lost data: then what it has not is told as gone, and all
-     *     that it has is told once more
+     * @param revision the etcd revision up to which no change is missing
+     * @param anew whether etcd has lost data; the batch then reports every key that etcd lacks as
+     *     deleted, and repeats every key that it has
      */
     public record News(long revision, boolean anew, List<KeyChange> changes) {}
 
@@ -66,7 +66,7 @@ public final class Replica implements AutoCloseable {
     private boolean telling;
     private boolean lost;
 
-    /** Counts the watches: what one still tells when it was closed is passed over. */
+    /** The generation number of the current watch. Late events from a closed watch are ignored. */
     private int watches;
 
     private @Nullable AutoCloseable watch;
@@ -81,9 +81,10 @@ public final class Replica implements AutoCloseable {
     private volatile long servedCalls;
 
     /**
-     * Reads nothing yet.
+     * Creates an empty cache, without reading etcd yet.
      *
-     * @param prefix all keys that begin so; it ends in {@code /}, or is one key's whole path
+     * @param prefix the prefix of the keys to cache; it ends in {@code /}, or is the full path of
+     *     one key
      */
     public Replica(Store store, String prefix, Listener listener) {
         this.store = store;
@@ -92,9 +93,10 @@ public final class Replica implements AutoCloseable {
     }
 
     /**
-     * Keeps it up to date from a thread of its own; returns at once, also when the store is away.
+     * Starts a thread that keeps the cache up to date. Returns immediately, even if etcd is
+     * unavailable.
      *
-     * @param every between two lists while all is well
+     * @param every the interval between listings while etcd is healthy
      */
     public synchronized void follow(Duration every) {
         if (!closed) {
@@ -102,7 +104,7 @@ public final class Replica implements AutoCloseable {
         }
     }
 
-    /** Lists the store now; whether it answered. */
+    /** Lists the keys now, and returns whether etcd responded. */
     public boolean read() {
         readAt = System.nanoTime();
         due.drainPermits();
@@ -131,57 +133,62 @@ public final class Replica implements AutoCloseable {
         return true;
     }
 
-    /** Lists the store if it was last tried this long ago, or the watch has called for it since. */
+    /**
+     * Lists the keys if the last attempt is at least the given time ago, or if a refresh has been
+     * requested since, for example by the watch.
+     */
     public void readEach(Duration every) {
         if (due.availablePermits() > 0 || System.nanoTime() - readAt >= every.toNanos()) {
             read();
         }
     }
 
-    /** Has everything read again soon. */
+    /** Requests that all keys be read again soon. */
     public void refresh() {
         calls.incrementAndGet();
         due.release();
     }
 
-    /** Whether everything was read at least once. */
+    /** Returns whether all keys have been read at least once. */
     public boolean loaded() {
         return loaded;
     }
 
-    /** Whether it was read, and nothing has called for another look since. */
+    /** Returns whether the keys have been read and no refresh has been requested since. */
     public boolean current() {
         return loaded && servedCalls == calls.get();
     }
 
-    /** Whether the store answers now. */
+    /** Returns whether etcd currently responds. */
     public boolean answers() {
         return answers;
     }
 
-    /** Why the store lets nobody read these keys; null: it does, or nobody answers. */
+    /**
+     * Returns why etcd denies access to these keys; null if it allows access or does not respond.
+     */
     public @Nullable String refusal() {
         return refusal;
     }
 
-    /** How long ago the store was last known to answer; very long before it ever did. */
+    /** Returns the time since etcd last responded, or a very long duration if it never has. */
     public Duration age() {
         return loaded
                 ? Duration.ofNanos(System.nanoTime() - contactAt)
                 : Duration.ofSeconds(Integer.MAX_VALUE);
     }
 
-    /** What stands at a path. */
+    /** Returns the cached entry for a path, if there is one. */
     public synchronized Optional<RawEntry> at(String path) {
         return Optional.ofNullable(keys.at(path));
     }
 
-    /** What stands below a prefix, by path. */
+    /** Returns the cached entries under a prefix, sorted by path. */
     public synchronized List<RawEntry> below(String part) {
         return keys.below(part);
     }
 
-    /** Ends its thread and its watch; nothing is told from then on. */
+    /** Stops the cache's thread and its watch. The listener receives no further notifications. */
     @Override
     public void close() {
         Thread running;
@@ -205,7 +212,7 @@ public final class Replica implements AutoCloseable {
         }
     }
 
-    /** Waits until it is time to list again, or something calls for it. */
+    /** Waits until the next listing is due or a refresh is requested. */
     private void await(Duration pause) throws InterruptedException {
         long end = System.nanoTime() + pause.toNanos();
         while (true) {
@@ -229,7 +236,10 @@ public final class Replica implements AutoCloseable {
         contactAt = System.nanoTime();
     }
 
-    /** A list is never older than what was known before it was asked for. */
+    /**
+     * Lists the keys and checks for data loss in etcd. Unless data was lost, a listing is never
+     * older than the state known before it was requested.
+     */
     private Snapshot list() {
         long known;
         synchronized (this) {
@@ -324,7 +334,10 @@ public final class Replica implements AutoCloseable {
         tell();
     }
 
-    /** Whoever comes first tells all, also what others find meanwhile: so it stays in order. */
+    /**
+     * Delivers the queued changes to the listener. Only one thread delivers at a time, including
+     * changes that other threads queue meanwhile, which preserves their order.
+     */
     private void tell() {
         while (true) {
             News next;

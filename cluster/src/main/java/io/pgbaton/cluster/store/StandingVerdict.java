@@ -4,11 +4,11 @@ import io.pgbaton.cluster.domain.Epoch;
 import java.time.Instant;
 
 /**
- * What the decider holds of a primary that is not healthy, so that {@code status} can say it.
+ * The decider's current verdict on an unhealthy primary, stored so that {@code status} can show it.
  *
- * @param verdict its name in events and in the documentation
- * @param since when it was first held, by the decider's clock
- * @param reason one sentence
+ * @param verdict the verdict's name in events and in the documentation
+ * @param since when the decider first reached the verdict, by its own clock
+ * @param reason a one-sentence explanation
  */
 public record StandingVerdict(
         Epoch epoch, String primary, String verdict, Instant since, String reason) {}

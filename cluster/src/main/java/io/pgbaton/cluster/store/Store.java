@@ -8,60 +8,65 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of truth. Every call has a deadline of its own and ends in {@link StoreUnavailable}
- * when no quorum answers: then nothing is decided.
+ * The interface to etcd, the authoritative store of pgbaton's state. Every call has its own
+ * deadline, and throws {@link StoreUnavailable} if no quorum responds in time; no decision is made
+ * in that case.
  *
- * <p>Thread-safe; calls block (use virtual threads), never on the event loop.
+ * <p>Thread-safe. Calls block, so use virtual threads and never the event loop.
  */
 public interface Store extends AutoCloseable {
 
     /**
      * Reads one key, linearizably.
      *
-     * @throws IllegalArgumentException when its value is not the key's type
+     * @throws IllegalArgumentException if the value cannot be parsed as the key's type
      */
     <T> Optional<Versioned<T>> get(Key<T> key);
 
-    /** Reads all keys below a prefix, linearizably, in one revision; keys sorted. */
+    /** Reads all keys under a prefix, linearizably and at one revision, sorted by key. */
     Snapshot list(String prefix);
 
     /**
-     * Writes all changes or none.
+     * Writes all changes atomically.
      *
-     * @param fence the decider's guard; null only for keys that people or their owners write (spec,
-     *     hold, members, applied pools)
-     * @return the new mod revision, or empty when the fence or an expected revision did not hold,
-     *     or a lease that a change names is gone
-     * @throws StoreUnavailable when no answer came: <em>it may have been applied</em>; read back
+     * @param fence the decider's guard; null only for keys that are written by operators or by the
+     *     key's owner (spec, hold, members, applied pools)
+     * @return the new mod revision; empty if the fence or an expected revision did not match, or
+     *     the lease of a change no longer exists
+     * @throws StoreUnavailable if no response arrived; <em>the changes may have been applied</em>,
+     *     so read them back
      */
     OptionalLong commit(@Nullable Fence fence, List<Change<?>> changes);
 
     /**
-     * Watches a prefix from a snapshot on. Events come in order, one call at a time, on a thread of
-     * the store's own that must not block. A broken watch is resumed without a gap; where history
-     * was compacted, {@code onReset} is called (on the same thread) and the caller lists again; the
-     * watch itself goes on from there. It is called as well where the store may have lost data: a
-     * caller whose list says so closes the watch and opens another one.
+     * Watches a prefix, starting after a snapshot. Events are delivered in order, one call at a
+     * time, on an internal thread that must not be blocked. A broken watch is resumed without a
+     * gap. If the history was compacted, {@code onReset} is called on the same thread and the
+     * caller must list the keys again; the watch itself continues. {@code onReset} is also called
+     * if etcd may have lost data. If the caller's new listing confirms the loss, it must close the
+     * watch and open a new one.
      *
-     * @param prefix all keys that begin so; it ends in {@code /}, or is one key's whole path
-     * @param fromRevision the first revision to tell of, 1 or greater: a snapshot's plus one
+     * @param prefix the prefix of the keys to watch; it ends in {@code /}, or is the full path of
+     *     one key
+     * @param fromRevision the first revision to report, 1 or greater: the snapshot's revision plus
+     *     one
      */
     AutoCloseable watch(
             String prefix, long fromRevision, Consumer<KeyChange> onChange, Runnable onReset);
 
     /**
-     * Grants a lease and renews it each {@code ttl / 6} until it is closed or lost.
+     * Acquires a lease and renews it every {@code ttl / 6} until it is closed or lost.
      *
-     * @param ttl whole seconds
+     * @param ttl the time to live, in whole seconds
      */
     Lease lease(Duration ttl);
 
-    /** Whether a linearizable read was answered lately; the endpoints that answered. */
+    /** Returns whether a linearizable read succeeded recently, and which endpoints responded. */
     StoreHealth health();
 
     /**
-     * What each member that answers says of itself now, with a quorum or without one. One that does
-     * not answer is left out.
+     * Returns the current status that each etcd member reports, with or without a quorum. Members
+     * that do not respond are left out.
      */
     default List<StoreMember> members() {
         return List.of();
@@ -70,22 +75,22 @@ public interface Store extends AutoCloseable {
     @Override
     void close();
 
-    /** Keys below a prefix at one revision. */
+    /** The keys under a prefix at one revision. */
     record Snapshot(long revision, List<RawEntry> entries) {}
 
-    /** A key with its JSON, to be read by {@link #read}. */
+    /** A key with its unparsed JSON value, which {@link #read} parses. */
     record RawEntry(String path, String json, long createRevision, long modRevision) {}
 
     /**
-     * A change that a watch saw.
+     * A change reported by a watch.
      *
-     * @param json the new value; null when the key is gone
+     * @param json the new value; null if the key was deleted
      */
     record KeyChange(String path, @Nullable String json, long createRevision, long modRevision) {}
 
-    /** What is known of the store's members. */
+    /** The health of etcd: whether it has a quorum, and which members are reachable. */
     record StoreHealth(boolean quorum, List<String> reachable, List<String> unreachable) {}
 
-    /** Reads an entry's JSON; unknown fields of a newer version are passed over. */
+    /** Parses an entry's JSON value. Unknown fields written by a newer version are ignored. */
     <T> Versioned<T> read(RawEntry entry, Class<T> type);
 }

@@ -1,22 +1,23 @@
 package io.pgbaton.cluster.store;
 
 /**
- * What a member of the store says of itself. It answers that without a quorum, too.
+ * The status that an etcd member reports about itself, which is available even without a quorum.
  *
- * @param name its endpoint, as in {@link Store.StoreHealth}
- * @param size of its database file, in bytes
- * @param quota the size at which no more is written, in bytes; 0 where it does not say
- * @param learner whether it only listens, and has no vote
- * @param full whether its quota is used up: then the whole store takes no writes
- * @param corrupt whether its data differ from the others': then the store answers nothing
+ * @param name the member's endpoint, as in {@link Store.StoreHealth}
+ * @param size the size of its database file, in bytes
+ * @param quota the database size at which it stops accepting writes, in bytes; 0 if not reported
+ * @param learner whether it is a non-voting learner
+ * @param full whether its quota is exhausted, in which case the whole etcd cluster rejects writes
+ * @param corrupt whether its data differs from the other members', in which case the etcd cluster
+ *     serves no requests
  */
 public record StoreMember(
         String name, long size, long quota, boolean learner, boolean full, boolean corrupt) {
 
-    /** Somebody is told when so many percent of the quota are used. */
+    /** The percentage of the quota at which operators are warned. */
     private static final int NEARLY = 80;
 
-    /** Whether its quota will be used up soon. */
+    /** Returns whether the member's database is close to its quota, but not yet full. */
     public boolean filling() {
         return !full && quota > 0 && size / (double) quota * 100 >= NEARLY;
     }

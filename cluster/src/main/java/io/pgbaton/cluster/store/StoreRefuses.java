@@ -3,8 +3,8 @@ package io.pgbaton.cluster.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store is there, but a certificate, a login or a permission is not good; the message says
- * which. It may be mended while this process runs.
+ * Thrown when etcd is reachable, but a certificate, login or permission is rejected; the message
+ * says which. The cause can be fixed without restarting this process.
  */
 public final class StoreRefuses extends StoreUnavailable {
     private static final long serialVersionUID = 1L;

@@ -2,7 +2,9 @@ package io.pgbaton.cluster.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** No quorum of the store answered in time; what was asked may or may not have happened. */
+/**
+ * Thrown when no quorum of etcd responded in time. The request may or may not have been applied.
+ */
 public sealed class StoreUnavailable extends RuntimeException permits StoreRefuses {
     private static final long serialVersionUID = 1L;
 

@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * A cluster file as it was applied.
  *
- * @param yaml its text
- * @param author who applied it
+ * @param yaml the text of the file
+ * @param author the user who applied it
  */
 public record StoredSpec(String yaml, String author, Instant at) {}

@@ -1,8 +1,8 @@
 package io.pgbaton.cluster.store;
 
 /**
- * A value with the revisions that guard it.
+ * A value from etcd with its revisions, which guard a later write against concurrent changes.
  *
- * @param modRevision the revision of its last change; 0 when the key is absent
+ * @param modRevision the revision of the last change; 0 if the key is absent
  */
 public record Versioned<T>(T value, long createRevision, long modRevision) {}

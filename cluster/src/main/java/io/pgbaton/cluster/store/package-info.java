@@ -1,6 +1,6 @@
 /**
- * The port to the store of truth: typed keys, guarded transactions, leases, watches. etcd stands
- * behind it.
+ * The interface to etcd, which holds pgbaton's authoritative state: typed keys, guarded
+ * transactions, leases and watches.
  */
 @NullMarked
 package io.pgbaton.cluster.store;

@@ -10,17 +10,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The text of a file that a person has written: UTF-8, or what the byte-order mark at its beginning
- * says, as editors and shells on Windows save it.
+ * Reads a text file supplied by a user. The encoding is UTF-8 unless the file starts with a
+ * byte-order mark, as files saved by Windows editors and shells often do.
  */
 public final class UserFile {
 
-    /** In bytes; whoever names a device or a database by mistake is told, and waits for nothing. */
+    /**
+     * The maximum file size in bytes. A user who names a device or a database by mistake gets an
+     * error instead of a long wait.
+     */
     private static final int LARGEST = 16 << 20;
 
     private UserFile() {}
 
-    /** How a file says what it is written in; Unicode 16.0, section 23.8. */
+    /** The byte-order marks that identify a file's encoding (Unicode 16.0, section 23.8). */
     private enum Mark {
         UTF_8(StandardCharsets.UTF_8, 0xEF, 0xBB, 0xBF),
         UTF_16_LITTLE(StandardCharsets.UTF_16LE, 0xFF, 0xFE),
@@ -46,9 +49,9 @@ public final class UserFile {
     }
 
     /**
-     * All of it, without the mark.
+     * Reads a whole file, without its byte-order mark.
      *
-     * @throws CharacterCodingException when it is no text
+     * @throws CharacterCodingException if the file is not text
      */
     public static String read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
@@ -57,9 +60,9 @@ public final class UserFile {
     }
 
     /**
-     * All of a stream, to its end and without the mark.
+     * Reads a stream to its end, without its byte-order mark.
      *
-     * @throws CharacterCodingException when it is no text
+     * @throws CharacterCodingException if the content is not text
      */
     public static String read(InputStream in) throws IOException {
         byte[] content = in.readNBytes(LARGEST + 1);

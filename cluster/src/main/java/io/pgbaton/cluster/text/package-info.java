@@ -1,4 +1,4 @@
-/** Files that people give to pgbaton, however they were saved. */
+/** Reads the text files that users supply, in UTF-8 or UTF-16. */
 @NullMarked
 package io.pgbaton.cluster.text;
 

@@ -8,21 +8,28 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds, in what a client's connection failed of, that a certificate is not good, and why. */
+/**
+ * Determines from a client's connection failure whether a certificate was the cause, and describes
+ * the problem.
+ */
 public final class CertificateFlaw {
 
     private static final String ALERT = "Received fatal alert: ";
 
     /**
-     * Java has no type for this, only these words (sun.security.util.HostnameChecker). The last are
-     * for names with a {@code _}, which it finds in no certificate.
+     * Matches the messages for a host name mismatch, for which Java has no exception type
+     * (sun.security.util.HostnameChecker). The last alternative is for names with a {@code _},
+     * which Java never matches to a certificate.
      */
     private static final Pattern NAME =
             Pattern.compile("(No (subject alternative|name matching)|Illegal given domain name).*");
 
     private CertificateFlaw() {}
 
-    /** In words that go on after "it" or a server's name; null where no certificate is at fault. */
+    /**
+     * Returns the certificate problem as a phrase that can follow "it" or a server's name; null if
+     * no certificate caused the failure.
+     */
     public static @Nullable String words(@Nullable Throwable failure) {
         for (Throwable t = failure; t != null; t = t.getCause()) {
             String said = String.valueOf(t.getMessage());

@@ -12,8 +12,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One certificate with its key, read at each handshake. While they cannot be used, as in the midst
- * of their replacement, those before them are.
+ * Provides a client certificate and its key, and rereads their files for each TLS handshake. While
+ * the files are unusable, for example during their replacement, the previous certificate and key
+ * are used.
  */
 final class ClientIdentity extends X509ExtendedKeyManager {
 

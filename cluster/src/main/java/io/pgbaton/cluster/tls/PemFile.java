@@ -30,9 +30,9 @@ final class PemFile {
     private PemFile() {}
 
     /**
-     * All certificates of a file, in its order.
+     * Returns all certificates in a file, in file order.
      *
-     * @throws UnusablePem when it cannot be read or holds none
+     * @throws UnusablePem if the file cannot be read or contains no certificate
      */
     static List<X509Certificate> certificates(Path file) {
         try {
@@ -53,23 +53,26 @@ final class PemFile {
     }
 
     /**
-     * The private key of a file.
+     * Returns the private key in a file.
      *
-     * @throws UnusablePem when it cannot be read or holds none
+     * @throws UnusablePem if the file cannot be read or contains no key
      */
     static PrivateKey key(Path file) {
         return key(file, null);
     }
 
-    /** The same for a key that may be encrypted; the passphrase is null if none was given. */
+    /**
+     * Returns the private key in a file, decrypting it if necessary. The passphrase is null if none
+     * was given.
+     */
     static PrivateKey key(Path file, @Nullable String passphrase) {
         return PrivateKeys.decode(file, read(file), passphrase);
     }
 
     /**
-     * All certificate revocation lists of a file.
+     * Returns all certificate revocation lists in a file.
      *
-     * @throws UnusablePem when it cannot be read or holds none
+     * @throws UnusablePem if the file cannot be read or contains no such list
      */
     static List<X509CRL> revocationLists(Path file) {
         try {
@@ -89,7 +92,10 @@ final class PemFile {
         }
     }
 
-    /** Leaves out a key that is in the same file, which Java would take for a certificate. */
+    /**
+     * Extracts the certificate blocks, because Java would try to parse a key in the same file as a
+     * certificate.
+     */
     private static byte[] certificatesOnly(byte[] content) {
         String blocks =
                 CERTIFICATE
@@ -116,7 +122,7 @@ final class PemFile {
         try {
             return UserFile.read(file).getBytes(StandardCharsets.UTF_8);
         } catch (CharacterCodingException e) {
-            // Certificates may come without PEM around them (DER).
+            // The file is binary, so it may be a certificate in DER format.
             return Files.readAllBytes(file);
         }
     }

@@ -42,20 +42,25 @@ final class PrivateKeys {
     private static final int SEQUENCE = 0x30;
     private static final int CURVE = 0xA0;
 
-    /** The identifier rsaEncryption with its empty parameters, and id-ecPublicKey, in DER. */
+    /**
+     * The DER encodings of the identifiers rsaEncryption, with its empty parameters, and
+     * id-ecPublicKey.
+     */
     private static final String RSA = "06092a864886f70d0101010500";
 
     private static final String EC = "06072a8648ce3d0201";
 
-    /** One value of DER. */
+    /** One DER element: a tag and its content. */
     @SuppressWarnings("ArrayRecordComponent") // Never compared, and never leaves this class.
     private record Element(int tag, byte[] content) {}
 
     private PrivateKeys() {}
 
     /**
-     * @param file for messages
-     * @param passphrase null: none was given
+     * Decodes the private key in a file's content.
+     *
+     * @param file the file's path, used only in messages
+     * @param passphrase the passphrase of an encrypted key; null if none was given
      * @throws UnusablePem if the content has no usable key
      */
     static PrivateKey decode(Path file, byte[] content, @Nullable String passphrase) {
@@ -79,7 +84,7 @@ final class PrivateKeys {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(key);
             } catch (InvalidKeySpecException e) {
-                // The key is of another algorithm.
+                // The key uses another algorithm; try the next one.
             } catch (NoSuchAlgorithmException e) {
                 throw new IllegalStateException("this Java knows no keys of " + algorithm, e);
             }
@@ -87,7 +92,10 @@ final class PrivateKeys {
         throw new UnusablePem(file, "holds a key that is neither RSA, EC nor EdDSA");
     }
 
-    /** The formats differ in the types of their first two fields. */
+    /**
+     * Converts a DER key to unencrypted PKCS#8. The input format is recognized by the types of its
+     * first two fields.
+     */
     private static byte[] pkcs8(Path file, byte[] der, @Nullable String passphrase) {
         List<Element> fields = elements(next(ByteBuffer.wrap(der)).content());
         if (fields.size() < 2) {

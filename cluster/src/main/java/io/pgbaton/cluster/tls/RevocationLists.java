@@ -28,9 +28,11 @@ public final class RevocationLists {
     private RevocationLists() {}
 
     /**
-     * @param chain as the server sent it, its own certificate first
-     * @param authority the file with the trusted certificates
-     * @param sources files, or directories prepared with {@code openssl rehash}
+     * Checks that no certificate in a server's chain is revoked.
+     *
+     * @param chain the chain as the server sent it, starting with the server's own certificate
+     * @param authority the file with the trusted CA certificates
+     * @param sources CRL files, or directories prepared with {@code openssl rehash}
      * @throws CertificateException if a certificate is revoked, or a CRL is missing
      * @throws UnusablePem if a file cannot be read
      */
@@ -42,7 +44,8 @@ public final class RevocationLists {
                         .flatMap(file -> PemFile.revocationLists(file).stream())
                         .toList();
         List<X509Certificate> trusted = PemFile.certificates(authority);
-        // An intermediate certificate in the file must not escape the check by being an anchor.
+        // Use only self-signed certificates as trust anchors, so that an intermediate certificate
+        // in the file is checked too.
         Set<TrustAnchor> roots =
                 trusted.stream()
                         .filter(

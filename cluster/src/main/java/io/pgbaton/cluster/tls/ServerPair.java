@@ -9,8 +9,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * A server's certificate, with those that it hands on, and its key; they fit. Whoever listens with
- * two that do not says nothing of it, and lets nobody in.
+ * A server's certificate chain and the matching private key. The match is verified on reading,
+ * because a server whose key does not match reports no error, but accepts no connections.
  */
 public record ServerPair(List<X509Certificate> chain, PrivateKey key) {
 
@@ -21,9 +21,10 @@ public record ServerPair(List<X509Certificate> chain, PrivateKey key) {
     }
 
     /**
-     * Reads both.
+     * Reads a certificate chain and its key, and checks that they match.
      *
-     * @throws UnusablePem says which file is wrong, and why
+     * @throws UnusablePem if a file is unusable or the key does not match; the message names the
+     *     file and the reason
      */
     public static ServerPair read(Path certificate, Path key) {
         ServerPair pair = new ServerPair(PemFile.certificates(certificate), PemFile.key(key));
@@ -49,14 +50,14 @@ public record ServerPair(List<X509Certificate> chain, PrivateKey key) {
             signature.update(ANYTHING);
             return signature.verify(signed);
         } catch (GeneralSecurityException e) {
-            // A key of another kind than the certificate's.
+            // The key's algorithm differs from the certificate's.
             return false;
         }
     }
 
     @Override
     public String toString() {
-        // Never the key.
+        // Never include the private key.
         return chain.getFirst().getSubjectX500Principal().getName();
     }
 }

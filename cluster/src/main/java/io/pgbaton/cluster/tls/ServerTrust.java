@@ -17,11 +17,11 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trusts the servers whose certificates an authority has signed. Its file is read at each
- * handshake; while it cannot be used, what it held before counts.
+ * Trusts servers whose certificates are signed by a configured certificate authority (CA). The CA
+ * file is reread for each TLS handshake; while it is unusable, its previous content applies.
  *
- * <p>Where no authority is named it is those that came with Java, and those of the system: there
- * companies add their own, which no upgrade takes away.
+ * <p>If no CA file is configured, both Java's bundled CAs and the system trust store are used.
+ * Companies add their own CAs to the latter, where they survive upgrades.
  */
 final class ServerTrust extends X509ExtendedTrustManager {
 
@@ -32,14 +32,18 @@ final class ServerTrust extends X509ExtendedTrustManager {
     private volatile X509ExtendedTrustManager java;
 
     /**
-     * @param authority null: the system's
+     * Creates a trust manager.
+     *
+     * @param authority the CA file; null to use the system trust store
      */
     ServerTrust(@Nullable Path authority) {
         this(authority, SystemAuthorities::file);
     }
 
     /**
-     * @param system the file with the system's authorities; empty where it has none
+     * Creates a trust manager with a custom location of the system trust store.
+     *
+     * @param system supplies the file with the system's CA certificates, or empty if there is none
      */
     ServerTrust(@Nullable Path authority, Supplier<Optional<Path>> system) {
         this.authority = authority;
@@ -84,7 +88,7 @@ final class ServerTrust extends X509ExtendedTrustManager {
         return java;
     }
 
-    /** What a handshake asks of either. */
+    /** A certificate check that can be run against either the main trust store or the system's. */
     @FunctionalInterface
     private interface Question {
         void ask(X509ExtendedTrustManager authorities) throws CertificateException;

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the file with the authorities that this system trusts: where {@code SSL_CERT_FILE} says, as
- * OpenSSL and curl have it, or where the distributions put it.
+ * Finds the system's file of trusted CA certificates. Like OpenSSL and curl, it uses {@code
+ * SSL_CERT_FILE} first, and then the locations that distributions use.
  */
 final class SystemAuthorities {
 
     private SystemAuthorities() {}
 
-    /** Empty where there is none. */
+    /** Returns the system's CA certificate file; empty if there is none. */
     static Optional<Path> file() {
         return Stream.of(
                         System.getenv().getOrDefault("SSL_CERT_FILE", ""),

@@ -9,16 +9,16 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's PEM files. They may be replaced at any time: a new connection takes what they hold
- * then.
+ * The PEM files of a TLS client. They may be replaced at any time; each new connection uses their
+ * current content.
  *
- * @param authority the certificates that sign the servers'; null: the system's
- * @param certificate this client's, where servers ask for one
- * @param key its private key, given exactly when the certificate is
+ * @param authority the CA certificates that verify servers; null for the system trust store
+ * @param certificate the client certificate, if servers require one
+ * @param key the private key of the client certificate; set if and only if the certificate is
  */
 public record TlsFiles(@Nullable Path authority, @Nullable Path certificate, @Nullable Path key) {
 
-    /** The system's authorities, and no certificate. */
+    /** No client certificate, and the system trust store for verifying servers. */
     public static final TlsFiles NONE = new TlsFiles(null, null, null);
 
     public TlsFiles {
@@ -28,24 +28,28 @@ public record TlsFiles(@Nullable Path authority, @Nullable Path certificate, @Nu
     }
 
     /**
-     * Decides about servers.
+     * Returns the trust manager that verifies server certificates.
      *
-     * @throws UnusablePem when the authority's file cannot be used now
+     * @throws UnusablePem if the CA file is currently unusable
      */
     public X509ExtendedTrustManager trust() {
         return new ServerTrust(authority);
     }
 
     /**
-     * Shows who this client is; null where it has no certificate.
+     * Returns the key manager that presents the client certificate; null if there is no
+     * certificate.
      *
-     * @throws UnusablePem when its files cannot be used now
+     * @throws UnusablePem if the certificate or key file is currently unusable
      */
     public @Nullable X509ExtendedKeyManager identity() {
         return identity(null);
     }
 
-    /** The same for a key that may be encrypted; the passphrase is null if none was given. */
+    /**
+     * Returns the key manager like {@link #identity()}, for a key that may be encrypted. The
+     * passphrase is null if none was given.
+     */
     public @Nullable X509ExtendedKeyManager identity(@Nullable String passphrase) {
         return certificate == null || key == null
                 ? null
@@ -53,9 +57,10 @@ public record TlsFiles(@Nullable Path authority, @Nullable Path certificate, @Nu
     }
 
     /**
-     * Both, for clients that take such a context.
+     * Returns an SSL context with both the trust manager and the key manager, for clients that
+     * require one.
      *
-     * @throws UnusablePem when a file cannot be used now
+     * @throws UnusablePem if a file is currently unusable
      */
     public SSLContext context() {
         X509ExtendedKeyManager identity = identity();

@@ -2,7 +2,10 @@ package io.pgbaton.cluster.tls;
 
 import java.nio.file.Path;
 
-/** A file of certificates, or of a key, cannot be used; the message names it and says why. */
+/**
+ * Thrown when a certificate or key file cannot be used. The message names the file and gives the
+ * reason.
+ */
 public final class UnusablePem extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

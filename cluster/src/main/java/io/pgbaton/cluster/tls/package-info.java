@@ -1,4 +1,4 @@
-/** Certificates, keys and authorities in PEM files, read anew for each connection. */
+/** Reads certificates, keys and CA certificates from PEM files, again for each new connection. */
 @NullMarked
 package io.pgbaton.cluster.tls;
 

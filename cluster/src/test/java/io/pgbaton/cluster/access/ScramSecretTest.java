@@ -6,7 +6,10 @@ import org.junit.jupiter.api.Test;
 
 class ScramSecretTest {
 
-    /** That PostgreSQL and PgBouncer take it shows each login of the lab. */
+    /**
+     * Checks only that the secret is deterministic. Every login in the lab shows that PostgreSQL
+     * and PgBouncer accept it.
+     */
     @Test
     void shouldBeTheSameWhereverItIsAskedFor() {
         // Given

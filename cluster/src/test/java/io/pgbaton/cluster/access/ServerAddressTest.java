@@ -55,7 +55,7 @@ class ServerAddressTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** In an incoming webhook's URL both the login and the path let anybody post. */
+    /** In a webhook URL, both the login and the path are secrets that allow posting messages. */
     @Test
     void shouldNotShowWhatMayBeSecret() {
         assertThat(ServerAddress.parse("https://ann:sesame@[fd00::1]:8443/T0PSECRET"))

@@ -15,20 +15,24 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Writes down what each test class takes, in seconds: {@code CLASS PROCESSOR ELAPSED}, a line each
- * in {@code target/test-costs.txt}. The time of a processor hardly depends on the machine and on
- * what else it does.
+ * Records the CPU time and the elapsed time of each test class in seconds, as one line {@code CLASS
+ * PROCESSOR ELAPSED} in {@code target/test-costs.txt}. CPU time depends little on the machine and
+ * its other load.
  *
- * <p>JUnit finds it by its service file.
+ * <p>JUnit discovers this listener through its service file.
  */
 public final class TestCosts implements TestExecutionListener {
 
     private static final Path FILE = Path.of("target/test-costs.txt");
 
-    /** What the tests on real servers run in (lab/scripts/netns/bin/java), and their servers. */
+    /**
+     * The cgroups of the tests on real servers (lab/scripts/netns/bin/java), and of those servers.
+     */
     private static final List<String> CGROUPS = List.of("pgbaton-tests", "pgbaton-lab");
 
-    /** The kernel counts in these (proc(5), {@code USER_HZ}). */
+    /**
+     * The clock ticks per second in which the kernel reports CPU time (proc(5), {@code USER_HZ}).
+     */
     private static final double TICKS = 100;
 
     private record Mark(double processor, long nanos) {
@@ -99,10 +103,13 @@ public final class TestCosts implements TestExecutionListener {
                 : 0;
     }
 
-    /** With the children that it has waited for. */
+    /**
+     * Returns the CPU time of this process in seconds, including the child processes that it has
+     * waited for.
+     */
     private static double ofThisProcess() {
         String stat = lines(Path.of("/proc/self/stat")).getFirst();
-        // The 14th to 17th field; the second is a name in parentheses.
+        // Sum fields 14 to 17. Start after field 2, which is the process name in parentheses.
         return Stream.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "))
                         .skip(14 - 3)
                         .limit(4)

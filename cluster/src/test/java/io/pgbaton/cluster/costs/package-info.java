@@ -1,4 +1,4 @@
-/** What tests cost. */
+/** Measures the CPU time and elapsed time of tests. */
 @NullMarked
 package io.pgbaton.cluster.costs;
 

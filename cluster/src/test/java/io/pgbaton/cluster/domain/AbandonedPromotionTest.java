@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** I13, 6: whose log may have the promotion of an epoch that is given up. */
+/** Tests which nodes' WAL may contain the promotion of an abandoned epoch (I13, 6). */
 class AbandonedPromotionTest {
 
     private static final List<String> NODES = List.of("pg1", "pg2", "pg3");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The arithmetic of I2 and I3, for every subset of up to seven voters. */
+/** Tests the quorum arithmetic of I2 and I3 for every subset of up to seven voters. */
 class DurabilityRuleTest {
 
     @Property
@@ -132,7 +132,10 @@ class DurabilityRuleTest {
         assertThat(revocations).isEqualTo(needed);
     }
 
-    /** The primary acknowledges alone: nothing is proven, and two recoveries still meet. */
+    /**
+     * With n = 0 the primary acknowledges commits by itself. Revocations prove nothing, but any two
+     * recoveries must still overlap.
+     */
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3"})
     void shouldAskForTheMajorityOnlyWhereCommitsDoNotWait(int voters, int needed) {
@@ -146,7 +149,10 @@ class DurabilityRuleTest {
         assertThat(rule.names().value()).isEmpty();
     }
 
-    /** It can always acknowledge: what tells that it is dead is that nobody hears it. */
+    /**
+     * With n = 0 the primary can always acknowledge commits, so the only sign of its failure is
+     * that all voters are cut off from it.
+     */
     @Test
     void shouldBeStarvedWithoutAnyVoterWhereCommitsDoNotWait() {
         // When

@@ -7,10 +7,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** I13, 6: pg2 may have what was written in epoch 4, and must not follow with it. */
+/**
+ * Tests I13, 6: pg2 may have WAL that was written in epoch 4, and must not replicate with that
+ * data.
+ */
 class EpochRecordTest {
 
-    /** What it has of an abandoned epoch may be needed until a later one has a primary. */
+    /** A node's data from an abandoned epoch may be needed until a later epoch has a primary. */
     @ParameterizedTest
     @CsvSource({
         "ABANDONED, 3, false",
@@ -30,7 +33,7 @@ class EpochRecordTest {
         assertThat(mustBe).isEqualTo(kept);
     }
 
-    /** The promise comes before all else: without it the node was not touched in that epoch. */
+    /** The promise is always written first, so a node without it was not changed in that epoch. */
     @ParameterizedTest
     @CsvSource({"3, false", "4, true", "5, true"})
     void shouldLetANodeFollowThatNeverPromisedItselfToTheEpoch(int promised, boolean kept) {
@@ -54,7 +57,10 @@ class EpochRecordTest {
         assertThat(mustBe).isFalse();
     }
 
-    /** Whether somebody serves by it: the rule of any other goes on counting (I3). */
+    /**
+     * An epoch is sealed only if it produced a primary. The quorum rule of any other epoch
+     * continues to count (I3).
+     */
     @ParameterizedTest
     @CsvSource({"BEGUN, false", "SEALED, true", "ABANDONED, false", "READOPTED, true"})
     void shouldHaveEndedWithAPrimaryOnlyOnceItWasSealed(
@@ -62,7 +68,7 @@ class EpochRecordTest {
         assertThat(outcome.sealed()).isEqualTo(sealed);
     }
 
-    /** Nobody leaves the record by another one's coming. */
+    /** Adding nodes to the reclone list must not remove those already on it. */
     @Test
     void shouldKeepThoseThatAreOnRecordWhenMoreCome() {
         // When

@@ -82,7 +82,10 @@ class FailoverRequestTest {
         assertThatIllegalStateException().isThrownBy(() -> running.running(new Epoch(5), report));
     }
 
-    /** What was withdrawn stays so, whatever the recovery comes to that goes on without it. */
+    /**
+     * A withdrawn request stays withdrawn, whatever the outcome of the recovery that continues
+     * without it.
+     */
     @Test
     void shouldEndOnlyWhileItRuns() {
         // Given

@@ -6,7 +6,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A candidate that was chosen on timeline 3 with whole records to 990 and a torn one to 1000. */
+/**
+ * Tests the fork of a candidate that was chosen on timeline 3, with complete WAL records up to LSN
+ * 990 and a torn record up to 1000.
+ */
 class ForkTest {
 
     private final Fork fork = new Fork(3, new Lsn(1000), new Lsn(990));
@@ -56,7 +59,7 @@ class ForkTest {
         assertThat(fork.sharedWith(history)).isEqualTo(new Lsn(shared));
     }
 
-    /** Of a version that did not write the last whole record's end. */
+    /** Older versions did not record the end of the last complete WAL record in the journal. */
     @ParameterizedTest
     @CsvSource({"900, 900", "1200, 1000"})
     void shouldShareUpToTheEndInAnOlderJournal(long at, long shared) {

@@ -6,13 +6,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What a journal's steps say of it besides their times. */
+/** Tests the facts other than timings that are derived from a journal's steps. */
 class JournalStepsTest {
 
     private final Journal begun =
             Journal.begin(new Epoch(5), 42, Journal.Kind.SWITCHOVER, "pg1", "asked", Instant.EPOCH);
 
-    /** An ordered epoch proves nothing of voters that somebody stood for (H4). */
+    /** A forced epoch proves nothing about the voters that the operator overrode (H4). */
     @Test
     void shouldBeOrderedOnlyWhereAStepSaysSo() {
         // Given
@@ -27,7 +27,10 @@ class JournalStepsTest {
         assertThat(ordered.ordered()).isTrue();
     }
 
-    /** Whoever asked for the switchover is told why it ended, not why it was tried again. */
+    /**
+     * The operator who requested the switchover must see why it finally ended, not why it was
+     * retried.
+     */
     @Test
     void shouldTellTheLastReasonWhyItWasGivenUp() {
         // Given

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What people order waits, runs, or is over. */
+/**
+ * Tests that each kind of operator request correctly reports whether it is waiting, running or
+ * finished.
+ */
 class OrderStatesTest {
 
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");

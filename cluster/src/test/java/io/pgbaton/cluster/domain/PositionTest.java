@@ -135,7 +135,7 @@ class PositionTest {
         assertThat(oneLine).isFalse();
     }
 
-    /** Without a switch of timeline, as in a re-adoption, the cut is all there is. */
+    /** Without a timeline switch, as in a re-adoption, the fork LSN is the only limit. */
     @ParameterizedTest
     @CsvSource({"999, true", "1000, true", "1001, false"})
     void shouldNotBeOnTheLinePastTheCutOfTheSameTimeline(long end, boolean expected) {
@@ -150,7 +150,10 @@ class PositionTest {
         assertThat(oneLine).isEqualTo(expected);
     }
 
-    /** The candidate's history was left before: the fork alone would let it pass. */
+    /**
+     * The candidate's history switched timelines before the fork LSN, so a check of the fork alone
+     * would wrongly accept the standby.
+     */
     @Test
     void shouldNotBeOnTheLinePastWhereTheHistoryLeftItsTimeline() {
         // Given
@@ -164,7 +167,7 @@ class PositionTest {
         assertThat(oneLine).isFalse();
     }
 
-    /** V11: two nodes can own the same timeline number. */
+    /** V11: two nodes can each create a timeline with the same number. */
     @ParameterizedTest
     @CsvSource({"2, pg3, 1100", "2, pg2, 1101", "3, pg2, 1100"})
     void shouldNotBeOneLineWithTheSameTimelineUnderAnotherMarker(
@@ -181,7 +184,9 @@ class PositionTest {
         assertThat(oneLine).isFalse();
     }
 
-    /** V11: the same numbers and the same marker, but this promotion was never marked. */
+    /**
+     * V11: the timeline numbers and the marker are the same, but no marker follows this promotion.
+     */
     @Test
     void shouldNotBeOneLineWithAnUnmarkedPromotionInIt() {
         // Given
@@ -228,7 +233,7 @@ class PositionTest {
         return new Marker(new Epoch(epoch), node, lsn(at));
     }
 
-    /** Pairs of a timeline and where it was left. */
+    /** Builds a timeline history from pairs of a timeline and the LSN at which it ended. */
     private static TimelineHistory history(int timeline, long... switches) {
         List<TimelineHistory.Switch> all = new ArrayList<>();
         for (int i = 0; i < switches.length; i += 2) {

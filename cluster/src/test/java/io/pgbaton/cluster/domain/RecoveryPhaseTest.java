@@ -24,10 +24,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The transition table, and a visit to each of its transitions. */
+/** Tests the table of phase transitions, and exercises every transition in it. */
 class RecoveryPhaseTest {
 
-    /** Lives that a journal may have; between them they use every transition there is. */
+    /** The possible phase sequences of a journal. Together they cover every transition. */
     static final List<List<RecoveryPhase>> LIVES =
             List.of(
                     List.of(REVOKING, PROMOTING, SEALING, DONE),
@@ -144,7 +144,10 @@ class RecoveryPhaseTest {
                 : journal.in(next);
     }
 
-    /** A switchover prepares its nodes first, a failover begins with the voters. */
+    /**
+     * Creates a journal in the given first phase. A switchover starts by preparing its nodes, and a
+     * failover by revoking the voters.
+     */
     private static Journal journal(RecoveryPhase first) {
         Journal.Kind kind = first == PREPARING ? Journal.Kind.SWITCHOVER : Journal.Kind.FAILOVER;
         return Journal.begin(new Epoch(5), 42, kind, "pg1", "why", Instant.EPOCH);

@@ -6,7 +6,10 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What an old primary lost, and that it is told once. */
+/**
+ * Tests the record of the WAL that an old primary lost, and the flag that ensures that it is
+ * published only once.
+ */
 class RejoinTest {
 
     private final Rejoin.Lost lost = new Rejoin.Lost(3, new Lsn(0x100), new Lsn(0x180), 2);

@@ -11,10 +11,14 @@ import org.junit.jupiter.api.Test;
 
 class RestorationTest {
 
-    /** Whoever has gone back too far looks for what was given up by that. */
+    /**
+     * An operator who restored to too early a time must be able to recover to a time in the
+     * discarded period.
+     */
     @Test
     void shouldFindAMomentOnTheTimelineThatTheClusterHadThen() {
-        // Given: at 3:20 it is as it was at 2:00, and at 4:00 as it was at 2:30
+        // Given: a restore to 2:00 that completes at 3:20, and a restore to 2:30 that completes at
+        // 4:00
         Restoration first = order("02:00", 3, 3, null).done("", at("03:20"));
         int then = Restoration.timelineAt(first, at("02:30"), 4);
         Restoration second = order("02:30", then, 4, first).done("", at("04:00"));

@@ -75,7 +75,7 @@ class StandbyNamesTest {
         assertThat(matches).containsExactly(true, false, false, false);
     }
 
-    /** Reads the quoted names as the server's scanner does (syncrep_scanner.l). */
+    /** Parses the quoted names as PostgreSQL's scanner does (syncrep_scanner.l). */
     private static List<String> quoted(String value) {
         List<String> names = new ArrayList<>();
         StringBuilder name = new StringBuilder();

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What stands in the store must come back as it was: a successor decides on it. */
+/**
+ * Tests that values survive a round trip through etcd unchanged, because a successor decider bases
+ * its decisions on them.
+ */
 class StoredFormTest {
 
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05.678Z");
@@ -39,7 +42,10 @@ class StoredFormTest {
         assertThat(read).isEqualTo(journal);
     }
 
-    /** An earlier version's decider may have died in it; a successor has to go on. */
+    /**
+     * A decider of an earlier version may have crashed in one of these phases, and its successor
+     * must be able to continue.
+     */
     @ParameterizedTest
     @CsvSource({"CHOSEN, PROMOTING", "ARMED, PROMOTING", "REPOINTING, SEALING"})
     void shouldReadAPhaseThatEarlierVersionsHad(String known, RecoveryPhase now) {

@@ -53,7 +53,7 @@ class SwitchoverRequestTest {
         assertThat(ended.reason()).isEqualTo("sealed");
     }
 
-    /** Who looks for the person that asked finds none, and the verdict. */
+    /** The author field must show that pgbaton itself made the request, and for which verdict. */
     @Test
     void shouldSayForWhichVerdictTheClusterFileAskedForIt() {
         // When

@@ -36,7 +36,7 @@ class TimelineHistoryTest {
         assertThat(history).isEqualTo(THIRD);
     }
 
-    /** PostgreSQL itself does not ask for a reason when it reads the file. */
+    /** PostgreSQL does not require the reason field either when it reads a history file. */
     @Test
     void shouldReadALineWithoutAReason() {
         // When

@@ -9,7 +9,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** An epoch that was given up before anybody was sent to its candidate (docs/decisions/0045). */
+/**
+ * Tests epochs that were abandoned before any standby was repointed to their candidate
+ * (docs/decisions/0045).
+ */
 class UnfollowedEpochTest {
 
     private static final Epoch SEALED = new Epoch(3);

@@ -10,7 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the manual tells people to type: README, CONTRIBUTING, docs/ and the collection's page. */
+/**
+ * Extracts the code blocks and commands that the documentation asks users to type, from the README,
+ * CONTRIBUTING, docs/ and the Ansible collection's README.
+ */
 public final class ManualPages {
 
     private static final Path ROOT = Path.of("..");
@@ -19,7 +22,7 @@ public final class ManualPages {
 
     private static final Pattern INLINE = Pattern.compile("`((?:\\./)?pgbaton [^`]+)`");
 
-    /** Where a shell or systemd begins a command. */
+    /** Matches a pgbaton command at a position where a shell or systemd starts a command. */
     private static final Pattern COMMAND =
             Pattern.compile(
                     "(?:^|[|;&] *|\\bssh \\S+ |^ExecStartPre=/usr/bin/)(?:\\w+=\\S+ )*((?:\\./)?pgbaton(?: [^|;&]*)?)$?");
@@ -29,20 +32,20 @@ public final class ManualPages {
     private ManualPages() {}
 
     /**
-     * A block of code.
+     * A code block in the documentation.
      *
-     * @param where page and line
-     * @param language as the page names it, for example {@code yaml}
+     * @param where the page and line number
+     * @param language the language given on the page, for example {@code yaml}
      */
     public record Block(String page, String where, String language, String text) {}
 
     /**
-     * A command line of pgbaton's.
+     * A pgbaton command line in the documentation.
      *
-     * @param words without the first, {@code pgbaton} or {@code ./pgbaton}
-     * @param script whether it calls the entry script of a clone
-     * @param whole whether it stands in a block, to be typed as it is; in a sentence some of it may
-     *     be left out
+     * @param words the arguments, without the leading {@code pgbaton} or {@code ./pgbaton}
+     * @param script whether the command calls the {@code ./pgbaton} script of a source checkout
+     * @param whole whether the command is in a code block, and must work as written; a command
+     *     within a sentence may be incomplete
      */
     public record Command(String where, List<String> words, boolean script, boolean whole) {
 
@@ -52,7 +55,7 @@ public final class ManualPages {
         }
     }
 
-    /** All blocks with a language, page by page. */
+    /** Returns all code blocks that declare a language, page by page. */
     public static List<Block> blocks() {
         List<Block> blocks = new ArrayList<>();
         for (Path page : pages()) {
@@ -70,7 +73,7 @@ public final class ManualPages {
         return blocks;
     }
 
-    /** All command lines, of blocks and of sentences. */
+    /** Returns all pgbaton command lines, from both code blocks and sentences. */
     public static List<Command> commands() {
         List<Command> commands = new ArrayList<>();
         for (Block block : blocks()) {

@@ -1,25 +1,30 @@
 package io.pgbaton.cluster.spec;
 
-/** Cluster files of cluster orders, as short as a file may be; with three nodes unless told. */
+/** Builds minimal cluster files for a cluster named orders, with three nodes by default. */
 public final class ClusterFiles {
 
     private ClusterFiles() {}
 
     /**
-     * @param node the name of a node by its number, such as {@code pg%d}
-     * @param host its host, likewise
-     * @param more further lines of the spec, indented by two
+     * Returns a cluster with three nodes.
+     *
+     * @param node the format that turns a node's number into its name, such as {@code pg%d}
+     * @param host the format that turns a node's number into its host
+     * @param more additional lines of the spec, indented by two spaces
      */
     public static ClusterSpec orders(String node, String host, String more) {
         return orders(3, node, host, more);
     }
 
-    /** With so many nodes; the rest is as in {@link #orders(String, String, String)}. */
+    /**
+     * Returns a cluster with the given number of nodes. The other parameters are as in {@link
+     * #orders(String, String, String)}.
+     */
     public static ClusterSpec orders(int count, String node, String host, String more) {
         return ClusterSpecReader.read(text(count, node, host, more), "the test");
     }
 
-    /** The file itself. */
+    /** Returns the YAML text of such a cluster file. */
     public static String text(int count, String node, String host, String more) {
         StringBuilder nodes = new StringBuilder();
         for (int i = 1; i <= count; i++) {
@@ -45,9 +50,9 @@ public final class ClusterFiles {
     }
 
     /**
-     * A cluster that Patroni runs.
+     * Returns a cluster that Patroni manages.
      *
-     * @param more further lines of the spec, indented by two
+     * @param more additional lines of the spec, indented by two spaces
      */
     public static ClusterSpec patroni(String more) {
         return ClusterSpecReader.read(
@@ -64,7 +69,7 @@ public final class ClusterFiles {
                 "the test");
     }
 
-    /** The file of a cluster with pg1 to pg3 at site a, and pg4 and pg5 at site b. */
+    /** Returns the file of a cluster with pg1 to pg3 at site a, and pg4 and pg5 at site b. */
     public static String twoSitesText(String keys) {
         return text(5, "pg%d", "10.0.0.%d", "  sites: { first: a, second: b" + keys + " }\n")
                 .replaceAll("([123]) }", "$1, site: a }")
@@ -72,9 +77,9 @@ public final class ClusterFiles {
     }
 
     /**
-     * That cluster, as a site sees it.
+     * Returns the two-site cluster as seen from the given site.
      *
-     * @param keys further ones of {@code sites}, each after a comma
+     * @param keys additional keys of {@code sites}, each preceded by a comma
      */
     public static ClusterSpec atSite(String site, String keys) {
         return ClusterSpecReader.stored(SiteText.at(twoSitesText(keys), site));

@@ -140,7 +140,9 @@ class ClusterSpecReaderPropertyTest {
                 1 + random.nextInt(9999));
     }
 
-    /** {@code SAME} only where that leaves automation somebody to choose. */
+    /**
+     * Picks a random region policy, but {@code SAME} only if some region has two promotable nodes.
+     */
     private static ClusterSpec.Region region(Random random, List<ClusterSpec.Node> nodes) {
         Set<String> regions = new HashSet<>();
         boolean pair =

@@ -45,7 +45,7 @@ class ClusterSpecReaderTest {
         assertThat(spec.pools()).isEmpty();
     }
 
-    /** Playbooks call them as the inventory calls the host. */
+    /** Playbooks name nodes, vantages and pools after the host's name in the inventory. */
     @ParameterizedTest
     @ValueSource(strings = {"10.0.0.1", "db1.example.com", "pg_node01", "PG1"})
     void shouldTakeEachNameThatAHostHas(String host) {

@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files in which every value is well-formed, and which could only do harm. */
+/**
+ * Tests that cluster files are rejected if every value is well-formed, but the configuration cannot
+ * work or would cause damage.
+ */
 class ImpossibleSpecTest {
 
     private static final String POOL =
@@ -117,7 +120,9 @@ class ImpossibleSpecTest {
                 pools("orders", "users"), "spec.pools[1].fragment: /etc/p.ini is the fragment");
     }
 
-    /** Two PgBouncers on two hosts, a configurator beside each. */
+    /**
+     * The same path is valid for two PgBouncers on two hosts, each with its own pool-configurator.
+     */
     @Test
     void shouldTakeAFragmentOfTwoPoolsThatSaysTheSameForBoth() {
         // When

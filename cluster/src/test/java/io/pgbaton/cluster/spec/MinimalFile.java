@@ -1,6 +1,6 @@
 package io.pgbaton.cluster.spec;
 
-/** A cluster file with what it must have, and nothing else. */
+/** A cluster file that has only the required keys. */
 public final class MinimalFile {
 
     public static final String TEXT =
@@ -22,7 +22,7 @@ public final class MinimalFile {
 
     private MinimalFile() {}
 
-    /** With one more line in {@code spec}. */
+    /** Returns the minimal file with one more line in {@code spec}. */
     static String with(String line) {
         return TEXT + "  " + line + "\n";
     }

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Files within the size limit whose shape can make a reader take minutes or hours. The timeout only
- * ends such a run; each is refused in about a second.
+ * Tests files that are within the size limit, but whose structure could make a parser run for
+ * minutes or hours. Each is rejected in about a second; the timeout only stops a runaway parser.
  */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OversizedInputTest {

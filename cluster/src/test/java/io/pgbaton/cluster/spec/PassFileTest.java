@@ -10,7 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** As libpq reads it (PostgreSQL, "The Password File"). */
+/**
+ * Tests that a .pgpass file is read in the same way as by libpq (PostgreSQL, "The Password File").
+ */
 class PassFileTest {
 
     @TempDir Path folder;

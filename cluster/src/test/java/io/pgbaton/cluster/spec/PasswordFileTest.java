@@ -32,7 +32,7 @@ class PasswordFileTest {
         assertThat(password).isEqualTo("se cret ");
     }
 
-    /** As PowerShell and editors on Windows write it. */
+    /** PowerShell and Windows editors write a byte-order mark at the start of the file. */
     @ParameterizedTest
     @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
     void shouldNotTakeAMarkForAPartOfThePassword(String charset) throws IOException {
@@ -68,7 +68,10 @@ class PasswordFileTest {
                 .hasMessageNotContaining("secret");
     }
 
-    /** Kubernetes mounts a secret so for a pod that does not run as root. */
+    /**
+     * Kubernetes mounts a secret as owned by root and group-readable for a pod that does not run as
+     * root.
+     */
     @Test
     void shouldTakeWhatRootHandsToOneGroup() {
         assertThat(PasswordFile.handedOver(0, mode("r--r-----"))).isTrue();

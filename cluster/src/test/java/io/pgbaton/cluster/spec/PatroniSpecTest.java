@@ -70,7 +70,9 @@ class PatroniSpecTest {
                         """);
     }
 
-    /** Services of the first release would take its nodes for theirs. */
+    /**
+     * Services of the first release would try to manage the nodes of a Patroni cluster themselves.
+     */
     @Test
     void shouldNotBeShownToServicesOfTheFirstRelease() {
         // When, Then

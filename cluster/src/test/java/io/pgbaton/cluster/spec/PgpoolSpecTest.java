@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Pools of type pgpool, and PgBouncer before them. */
+/** Tests pools of type pgpool, and PgBouncer pools in front of them. */
 class PgpoolSpecTest {
 
     private static final String CREDENTIALS =
@@ -65,7 +65,7 @@ class PgpoolSpecTest {
                 .hasMessageContaining(reason);
     }
 
-    /** They refuse a file whole for one key that they do not know. */
+    /** Services of the first release reject the whole file if it has a single unknown key. */
     @Test
     void shouldKeepThePoolsOfTheFirstReleaseOnlyForItsServices() {
         // Given
@@ -85,7 +85,7 @@ class PgpoolSpecTest {
         assertThat(first).doesNotContain("pgpool", "via");
     }
 
-    /** As a version does in which pgpool is not known yet. */
+    /** Simulates how a version that does not support pgpool yet reads the stored file. */
     @Test
     void shouldPassOverAPoolBeforeOneOfALaterType() {
         // Given

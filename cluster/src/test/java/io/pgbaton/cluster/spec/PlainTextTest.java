@@ -10,7 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Services of other versions read what is stored, so it has to be written plainly. */
+/**
+ * Tests that files are normalized before they are stored, because services of other versions must
+ * be able to read them.
+ */
 class PlainTextTest {
 
     private static final String PLAIN =
@@ -92,7 +95,9 @@ class PlainTextTest {
                 .isEqualTo(PLAIN.replace(plain, stored));
     }
 
-    /** Earlier versions know no merge keys, and would find the passwords' files missing. */
+    /**
+     * Earlier versions do not support merge keys, and would report the password files as missing.
+     */
     @Test
     void shouldStoreWhatMergeKeysStandFor() {
         // Given
@@ -130,7 +135,7 @@ class PlainTextTest {
                 .hasMessageContaining("nothing stands where a list is expected");
     }
 
-    /** Whoever names a dump by mistake is told at once. */
+    /** A user who names a database dump by mistake must get an error immediately. */
     @Test
     void shouldLookNoFurtherIntoATextThatIsTooLong() {
         // Given
@@ -152,7 +157,10 @@ class PlainTextTest {
         assertThat(read.spec()).isEqualTo(read(PLAIN).spec());
     }
 
-    /** An argument may have whatever its program wants. */
+    /**
+     * A command's argument may contain typographic characters on purpose, so a valid file must not
+     * be changed.
+     */
     @Test
     void shouldLeaveATextAloneThatReads() {
         // Given

@@ -64,7 +64,7 @@ class ReceiverSpecReaderTest {
                 .hasMessageContaining(said);
     }
 
-    /** Everybody posts to the same address there. */
+    /** PagerDuty uses the same URL for all customers. */
     @Test
     void shouldNeedNoAddressForPagerDuty() {
         // Given

@@ -57,7 +57,7 @@ class ScheduleTest {
         assertThat(nightly.since(two.minusSeconds(9), two.minusSeconds(1))).isEmpty();
     }
 
-    /** On 29 March 2026 there is no half past two in Berlin, on 25 October there are two. */
+    /** In Berlin, 2:30 does not occur on 29 March 2026, and occurs twice on 25 October. */
     @ParameterizedTest
     @ValueSource(strings = {"2026-03-27T12:00:00Z", "2026-10-23T12:00:00Z"})
     void shouldBeDueOnceADayWhenTheClocksAreChanged(Instant start) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Writes a spec as a cluster file, every key spelt out. */
+/** Writes a cluster specification as a cluster file, with every key set explicitly. */
 final class SpecYaml {
 
     private SpecYaml() {}

@@ -104,7 +104,10 @@ class ClusterFeedTest {
         assertThat(view.specError()).isEqualTo("bad: line 3");
     }
 
-    /** Clients are led as before; whose suspicion or recovery it was, nobody knows any more. */
+    /**
+     * After etcd loses all data, clients are routed as before. Transient state, such as a suspicion
+     * or recovery, is forgotten.
+     */
     @Test
     void shouldKeepWhoLeadsWhenTheStoreHasLostAll() {
         // Given
@@ -285,7 +288,10 @@ class ClusterFeedTest {
         }
     }
 
-    /** Refuses what begins with "bad"; a spec's name is its text otherwise. */
+    /**
+     * Fakes the cluster file parser: rejects a text that starts with "bad", and otherwise uses the
+     * text as the cluster's name.
+     */
     private static ClusterSpec parse(StoredSpec stored) {
         if (stored.yaml().startsWith("bad")) {
             throw new IllegalArgumentException(stored.yaml());

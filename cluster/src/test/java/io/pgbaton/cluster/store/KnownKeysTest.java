@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 class KnownKeysTest {
 
-    /** Whatever is late, compacted away or lost: the next list mends it. */
+    /** The next listing repairs the state, whichever events were delayed, compacted or lost. */
     @Property(tries = 5000)
     void shouldEndInWhatTheStoreHas(@ForAll long seed) {
         // Given
@@ -52,7 +52,10 @@ class KnownKeysTest {
         assertThat(run.losses).isZero();
     }
 
-    /** Who has written since would be taken for newer by its revision alone. */
+    /**
+     * An etcd that was restored from an old copy and has accepted writes since would look newer by
+     * its revision alone.
+     */
     @Example
     void shouldFindThatAStoreHasMovedOnFromAnOldCopy() {
         // Given
@@ -71,7 +74,7 @@ class KnownKeysTest {
                 .isFalse();
     }
 
-    /** As etcdutl snapshot restore --bump-revision leaves it. */
+    /** Simulates the result of etcdutl snapshot restore --bump-revision. */
     @Example
     void shouldFindAnOldCopyWhoseRevisionsWereRaised() {
         // Given
@@ -98,7 +101,7 @@ class KnownKeysTest {
         return new RawEntry(path, "{}", revision, revision);
     }
 
-    /** An etcd that keeps its history, and can be put back to what it was. */
+    /** A simulated etcd that keeps its history and can be reverted to an earlier state. */
     private static final class Etcd {
 
         private final TreeMap<String, RawEntry> entries = new TreeMap<>();
@@ -132,7 +135,7 @@ class KnownKeysTest {
         }
     }
 
-    /** Lists take time, and the watch's events come late or never. */
+    /** One random simulation, in which listings take time and watch events arrive late or never. */
     private static final class Run {
 
         private final Random random;
@@ -159,7 +162,7 @@ class KnownKeysTest {
                 case 5, 6 -> deliver();
                 case 7 -> ask();
                 case 8 -> arrive();
-                // History was compacted under the watch.
+                // The history is compacted, so the watch skips events.
                 case 9 -> watched = store.revision + 1;
                 case 10 -> saved = store.copy();
                 default -> {
@@ -169,7 +172,7 @@ class KnownKeysTest {
             }
         }
 
-        /** All that is on the way, and one list more. */
+        /** Delivers all pending events, and then applies one more listing. */
         void settle() {
             while (!onTheWay.isEmpty()) {
                 deliver();
@@ -199,7 +202,10 @@ class KnownKeysTest {
             }
         }
 
-        /** The request first, and some time later its answer. */
+        /**
+         * Advances a listing: the first call sends the request, and a later call produces the
+         * response.
+         */
         private void ask() {
             if (asked < 0) {
                 asked = keys.newest();

@@ -36,7 +36,10 @@ class KnownServersTest {
         assertThat(KnownServers.of(MOVED, IDENTITIES, topology("pg1"), null)).isEqualTo(known);
     }
 
-    /** Such a decider follows the file, and records no restart. */
+    /**
+     * A decider of an earlier release uses the addresses in the cluster file, and does not record
+     * server restarts.
+     */
     @Test
     void shouldIgnoreTheIdentitiesWhileAnEarlierReleaseDecides() {
         // Given

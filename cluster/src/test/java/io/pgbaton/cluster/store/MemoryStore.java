@@ -13,19 +13,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store in memory that keeps etcd's rules: one revision a transaction, guards, leases, watches.
- * Outages, lost answers and other writers come when a test says so.
+ * An in-memory store with etcd's semantics: one revision per transaction, guards, leases and
+ * watches. Tests can inject outages, lost responses and concurrent writes.
  */
 public final class MemoryStore implements Store {
 
-    /** What becomes of a commit. */
+    /** A fault that can be injected into a commit. */
     public enum Fault {
         NONE,
-        /** It never arrives. */
+        /** The request never arrives. */
         LOST,
-        /** It is applied, its answer is lost. */
+        /** The commit is applied, but its response is lost. */
         ANSWER_LOST,
-        /** Its answer is lost, and it arrives only after the next read. */
+        /** The caller gets no response, and the commit is applied only after the next read. */
         LATE
     }
 
@@ -42,75 +42,75 @@ public final class MemoryStore implements Store {
     private volatile boolean mute;
     private volatile List<StoreMember> members = List.of();
 
-    /** Writes what a person, or another process, writes; no guards. */
+    /** Writes a key without any guard, as an operator or another process would. */
     public synchronized <T> MemoryStore put(Key<T> key, T value) {
         write(key.path(), Json.write(value));
         return this;
     }
 
-    /** Takes a key away likewise. */
+    /** Deletes a key without any guard. */
     public synchronized void delete(Key<?> key) {
         write(key.path(), null);
     }
 
-    /** What a key has; null: it is not there. */
+    /** Returns the value of a key; null if the key does not exist. */
     public <T> @Nullable T value(Key<T> key) {
         return get(key).map(Versioned::value).orElse(null);
     }
 
-    /** That of the last write. */
+    /** Returns the revision of the last write. */
     public synchronized long revision() {
         return revision;
     }
 
-    /** How many commits were applied. */
+    /** Returns the number of commits that were applied. */
     public synchronized int applied() {
         return applied;
     }
 
-    /** Nothing is answered until it is back. */
+    /** Starts or ends an outage, during which all requests fail. */
     public void away(boolean on) {
         silence = on ? new StoreUnavailable("no quorum", null) : null;
     }
 
-    /** Nothing is answered, for this reason, until it is back. */
+    /** Starts an outage, during which all requests fail with the given exception. */
     public void away(StoreUnavailable why) {
         silence = why;
     }
 
-    /** What its members say of themselves from now on. */
+    /** Sets the status that the etcd members report from now on. */
     public void members(List<StoreMember> say) {
         members = say;
     }
 
-    /** The next commits end so; all after them well. */
+    /** Injects the given faults into the next commits. Later commits work normally. */
     public synchronized void fail(Fault... next) {
         faults.addAll(List.of(next));
     }
 
-    /** So many lists go without an answer. */
+    /** Makes the given number of listings fail without a response. */
     public synchronized void unreadable(int times) {
         unreadable = times;
     }
 
-    /** Has others write between two reads: after so many from now on. */
+    /** Runs a concurrent write after the given number of further reads. */
     public synchronized void afterReads(int reads, Runnable write) {
         readsLeft = reads;
         meanwhile = write;
     }
 
-    /** It is back without any data, as on its first day. */
+    /** Simulates a total data loss: removes all keys and resets the revision. */
     synchronized void lose() {
         entries.clear();
         revision = 1;
     }
 
-    /** Watches tell nothing. */
+    /** Sets whether watch events are suppressed. */
     void mute(boolean on) {
         mute = on;
     }
 
-    /** Has every watch begin anew. */
+    /** Calls the reset callback of every watch. */
     void reset() {
         watchers.forEach(watcher -> watcher.onReset.run());
     }
@@ -188,7 +188,7 @@ public final class MemoryStore implements Store {
         return members;
     }
 
-    /** Nothing ends: a test looks at it afterwards. */
+    /** Does nothing, so that a test can inspect the store afterward. */
     @Override
     public void close() {}
 
@@ -266,7 +266,7 @@ public final class MemoryStore implements Store {
 
     private record Watcher(String prefix, Consumer<KeyChange> onChange, Runnable onReset) {}
 
-    /** A lease that lasts until a test says that it is lost. */
+    /** A lease that stays valid until a test makes it expire. */
     final class MemoryLease implements Lease {
 
         private final long id;

@@ -45,7 +45,7 @@ class ReplicaTest {
         assertThat(replica.at(A.path())).isEmpty();
     }
 
-    /** What a list finds is not told after what a watch told later. */
+    /** A value from a listing must not be delivered after a newer value from the watch. */
     @Test
     void shouldTellEachKeyInOrderWhileListsAndTheWatchTellAtOnce() throws Exception {
         // Given
@@ -72,7 +72,10 @@ class ReplicaTest {
         assertThat(heard.losses).hasValue(0);
     }
 
-    /** Before that nothing changes, so that the listener finds what was lost. */
+    /**
+     * The cache must not change until the listener has handled the data loss, so that the listener
+     * can see what was lost.
+     */
     @Test
     void shouldTellOfALossUntilThatWentWell() {
         // Given
@@ -162,7 +165,7 @@ class ReplicaTest {
         replica.close();
         store.away(false);
 
-        // Then: its thread would look again each 250 ms
+        // Then: if the cache's thread were still running, it would retry every 250 ms
         int looks = heard.looks.get() + 1;
         await().during(Duration.ofMillis(800)).until(() -> heard.looks.get() <= looks);
         assertThat(heard.told).isEmpty();

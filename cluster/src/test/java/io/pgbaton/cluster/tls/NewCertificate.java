@@ -10,10 +10,10 @@ import java.security.KeyStore;
 import java.util.Base64;
 import java.util.List;
 
-/** A certificate for 127.0.0.1 that has signed itself, made by the JDK's keytool. */
+/** A self-signed certificate for 127.0.0.1, generated with the JDK's keytool. */
 public final class NewCertificate {
 
-    /** Of the key store. */
+    /** The password of the key store. */
     public static final char[] PASSWORD = "changeit".toCharArray();
 
     private static final String ALIAS = "server";
@@ -63,12 +63,12 @@ public final class NewCertificate {
         return store;
     }
 
-    /** In PEM. */
+    /** Writes the certificate to a PEM file, and returns its path. */
     public Path certificate() throws IOException, GeneralSecurityException {
         return pem("CERTIFICATE", ".crt", store.getCertificate(ALIAS).getEncoded());
     }
 
-    /** In PEM. */
+    /** Writes the private key to a PEM file, and returns its path. */
     public Path key() throws IOException, GeneralSecurityException {
         return pem("PRIVATE KEY", ".key", store.getKey(ALIAS, PASSWORD).getEncoded());
     }

@@ -38,7 +38,10 @@ class TlsFilesTest {
                 .withMessageContaining(other + " holds no certificate");
     }
 
-    /** Where companies add their own: an upgrade of Java takes away what was added to Java's. */
+    /**
+     * Companies add their own CAs to the system trust store, because a Java upgrade removes those
+     * added to Java's.
+     */
     @Test
     void shouldTrustTheSystemsAuthoritiesWhereNoneIsNamed() throws Exception {
         // Given
@@ -59,7 +62,7 @@ class TlsFilesTest {
                 .isThrownBy(() -> named.checkServerTrusted(shown, "EC"));
     }
 
-    /** As PowerShell saves it. */
+    /** PowerShell saves files as UTF-16. */
     @Test
     void shouldReadCertificatesInUtf16() throws Exception {
         // Given
