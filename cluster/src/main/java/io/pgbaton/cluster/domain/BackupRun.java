@@ -50,7 +50,7 @@ public record BackupRun(
      * @param backup the label of the restored backup
      * @param newest the time of the latest heartbeat in the restored copy; null if it has none
      * @param lost the data loss (RPO) if the cluster had been destroyed when the drill started
-     * @param took the recovery time, from the start of the restore to the first write
+     * @param took the recovery time, from the start of the restore until the copy accepted writes
      */
     public record Proof(String backup, @Nullable Instant newest, Duration lost, Duration took) {}
 

@@ -1,7 +1,8 @@
 package io.pgbaton.cluster.domain;
 
 /**
- * What a server reports on a new connection, before pgbaton uses that connection.
+ * The facts that a server reports on a new connection, by which pgbaton identifies it before using
+ * that connection.
  *
  * @param system the system identifier
  * @param timeline the timeline that a primary writes on; 0 on a standby

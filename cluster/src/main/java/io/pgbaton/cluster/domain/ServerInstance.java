@@ -25,7 +25,10 @@ public record ServerInstance(long startedMicros, String socket, String peer, Str
         return startedMicros == other.startedMicros;
     }
 
-    /** Returns whether both were reached at the same address, as seen from both ends. */
+    /**
+     * Returns whether both servers were reached at the same address, as seen by both the client and
+     * the server.
+     */
     public boolean sameAddress(ServerInstance other) {
         return socket.equals(other.socket) && peer.equals(other.peer);
     }

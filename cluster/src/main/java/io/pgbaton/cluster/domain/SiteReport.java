@@ -63,7 +63,7 @@ public record SiteReport(
      */
     public record NodeLine(
             String node, String site, String state, @Nullable Instant completeUntil) {
-        /** The state of a primary that clients can write to. */
+        /** The value of {@code state} for a primary that clients can write to. */
         public static final String WRITES = "takes writes";
     }
 

@@ -8,6 +8,6 @@ import java.time.Instant;
  */
 public record StartToken(String token, Instant at) {
 
-    /** The setting in {@code postgresql.auto.conf}. */
+    /** The name of the setting in {@code postgresql.auto.conf} that holds the start token. */
     public static final String SETTING = "pgbaton.start_token";
 }
