@@ -2,16 +2,16 @@ package io.pgbaton.monitor;
 
 import java.time.Instant;
 
-/** Time as the monitor sees it; a test can hold it. */
+/** The health-monitor's source of time, which tests can control. */
 interface Clock {
 
-    /** The wall clock, for people and other machines. */
+    /** Returns the wall-clock time, for timestamps that users and other machines read. */
     Instant now();
 
-    /** Monotonic nanoseconds since this process began to count; never negative. */
+    /** Returns the monotonic time in nanoseconds since this clock was created. Never negative. */
     long nanos();
 
-    /** The machine's clocks. */
+    /** Returns a clock that is backed by the system's clocks. */
     static Clock system() {
         long origin = System.nanoTime();
         return new Clock() {

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All watches of one cluster. A change of the plan touches what changed and nothing else. Nothing
- * here waits for a node.
+ * Runs the watches of one cluster's nodes, pools, heartbeat and logins. When the plan changes, only
+ * the affected watches are restarted. No method waits for a node.
  */
 final class ClusterWatch implements NodeWatch.Neighbours, AutoCloseable {
 
@@ -39,7 +39,7 @@ final class ClusterWatch implements NodeWatch.Neighbours, AutoCloseable {
         logins.start();
     }
 
-    /** Brings the watches in line with a plan. Callers take turns. */
+    /** Starts and stops watches to match a plan. Callers must not call this concurrently. */
     void follow(WatchPlan plan) {
         primary = plan.primary();
         followNodes(byName(plan.nodes(), target -> target.address().node()));

@@ -23,12 +23,18 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** The real ones: PostgreSQL over Vert.x, etcd, Kafka. */
+/**
+ * The production implementation of {@link ExternalServices}: PostgreSQL through Vert.x, etcd and
+ * Kafka.
+ */
 @ApplicationScoped
 @DefaultBean
 class Connections implements ExternalServices {
 
-    /** What a busy server may take; four probes a second that each begin anew keep it busy. */
+    /**
+     * The total time allowed for a login to a busy server. Starting a new login for each of four
+     * probes per second would keep the server busy.
+     */
     private static final Duration LOGIN = Duration.ofSeconds(3);
 
     private final MonitorConfig config;

@@ -6,46 +6,54 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.events.Event;
 import java.util.function.Consumer;
 
-/** What the monitor reaches outside of this process; a test puts its own here. */
+/**
+ * The health-monitor's access to systems outside its process. Tests supply their own
+ * implementation.
+ */
 interface ExternalServices {
 
     NodeDialer dialer();
 
-    /** Connects to the store; whether a quorum answers shows later. */
+    /** Connects to etcd, without waiting to see whether a quorum responds. */
     Store store();
 
-    /** Tells of every cluster in the store, at first and after every change. */
+    /**
+     * Reports the state of every cluster in etcd to {@code onChange}, initially and after every
+     * change.
+     */
     Feed feed(Store store, Consumer<ClusterView> onChange);
 
     /**
-     * Publishes events.
+     * Creates the event publisher.
      *
      * @param source the CloudEvents source
      */
     Bus bus(String source);
 
-    /** See {@link #feed}. */
+    /** A running subscription to the clusters in etcd; see {@link #feed}. */
     interface Feed extends AutoCloseable {
-        /** Whether everything was listed once. */
+        /** Returns whether the initial listing of all clusters is complete. */
         boolean listed();
 
         @Override
         void close();
     }
 
-    /** Takes events; never blocks; drops when too much is queued. */
+    /** Accepts events for publishing. Never blocks, and drops events if too many are queued. */
     interface Publisher {
         void publish(Event event);
 
-        /** Takes an event that says nothing new: it may wait half a second. */
+        /**
+         * Publishes an event that reports no change, and may therefore be delayed by half a second.
+         */
         default void publishAtLeisure(Event event) {
             publish(event);
         }
     }
 
-    /** See {@link #bus}. */
+    /** A closeable event publisher that counts dropped events; see {@link #bus}. */
     interface Bus extends Publisher, AutoCloseable {
-        /** How many events were dropped. */
+        /** Returns the number of dropped events. */
         long dropped();
 
         @Override

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The watches of all clusters, kept in line with the store. Thread-safe; never waits for a node.
+ * Runs the watches of all clusters, and keeps them in sync with the clusters' state in etcd.
+ * Thread-safe; never waits for a node.
  */
 final class FleetWatch implements AutoCloseable {
 
@@ -22,13 +23,13 @@ final class FleetWatch implements AutoCloseable {
         this.context = context;
     }
 
-    /** Follows what the store has about a cluster now. */
+    /** Updates a cluster's watches to match its current state in etcd. */
     synchronized void follow(ClusterView view) {
         servers.compute(view.name(), (_, _) -> view.servers());
         follow(WatchPlan.of(view));
     }
 
-    /** Brings one cluster's watches in line with a plan. */
+    /** Updates one cluster's watches to match a plan. */
     synchronized void follow(WatchPlan plan) {
         if (!open || plan.equals(plans.get(plan.cluster()))) {
             return;

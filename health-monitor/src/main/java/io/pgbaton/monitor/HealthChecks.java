@@ -9,7 +9,10 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Liveness;
 import org.eclipse.microprofile.health.Readiness;
 
-/** The health endpoints. A node, a store or a bus that is down does not make the monitor so. */
+/**
+ * Provides the health-monitor's health endpoints. The monitor remains live and ready while a node,
+ * etcd or Kafka is down.
+ */
 @ApplicationScoped
 class HealthChecks {
 
@@ -25,14 +28,20 @@ class HealthChecks {
         return () -> HealthCheckResponse.up("health-monitor");
     }
 
-    /** Ready once the store was listed: every declared node is being probed from then on. */
+    /**
+     * Reports the monitor as ready once it has read the clusters from etcd. From then on it probes
+     * every declared node.
+     */
     @Produces
     @Readiness
     HealthCheck listed() {
         return () -> HealthCheckResponse.named("store listed").status(monitor.listed()).build();
     }
 
-    /** At {@code /q/health/well}: whether the store has a quorum, and which members answer. */
+    /**
+     * Reports at {@code /q/health/well} whether etcd has a quorum, and which of its members
+     * respond.
+     */
     @Produces
     @Wellness
     HealthCheck quorum() {
@@ -46,7 +55,10 @@ class HealthChecks {
         };
     }
 
-    /** At {@code /q/health/well}: whether each node can be asked, and what to do where not. */
+    /**
+     * Reports at {@code /q/health/well} whether each node can be probed, with the remedy for each
+     * one that cannot.
+     */
     @Produces
     @Wellness
     HealthCheck asked() {

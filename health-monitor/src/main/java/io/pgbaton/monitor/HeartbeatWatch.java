@@ -9,8 +9,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes this vantage's heartbeat to one cluster's primary once a second, in a virtual thread of
- * its own; to the node that the topology names, wherever that is.
+ * Writes this vantage's heartbeat to one cluster's primary once a second, on its own virtual
+ * thread. The target is always the node that the topology names as the primary.
  */
 final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
 
@@ -42,9 +42,10 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
     }
 
     /**
-     * From now on there; null: nowhere. A primary that takes over has its first heartbeat at the
-     * next tick, within a second, and the old one's session ends then: clients come first, when a
-     * role moves.
+     * Sets the node that receives the heartbeats, or stops them if {@code next} is null. A new
+     * primary gets its first heartbeat at the next tick, within a second, and the session to the
+     * old primary is closed then. This delay gives clients priority during a failover or
+     * switchover.
      */
     void aim(@Nullable HeartbeatTarget next) {
         target = next;
@@ -54,7 +55,10 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
         }
     }
 
-    /** The run of heartbeats that the newest one on that node is part of; null: none is written. */
+    /**
+     * Returns the current run of heartbeat outcomes for a node, or null if no heartbeats are
+     * written to that node.
+     */
     @Nullable HeartbeatRun on(String node) {
         HeartbeatRun now = target == null ? null : run;
         return now != null && now.node().equals(node) ? now : null;

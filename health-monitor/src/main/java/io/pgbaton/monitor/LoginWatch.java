@@ -11,8 +11,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in anew at one cluster's primary every two seconds, as clients have to: the connections that
- * are open say nothing of that.
+ * Opens a new connection to one cluster's primary every two seconds, as a client would. Existing
+ * connections do not show whether new logins work.
  */
 final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
 
@@ -36,12 +36,15 @@ final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
         task.start();
     }
 
-    /** From now on there; null: nowhere. */
+    /** Sets the node at which logins are tested, or stops the tests if {@code next} is null. */
     void aim(@Nullable HeartbeatTarget next) {
         target = next;
     }
 
-    /** The run that the newest login to that node is part of; null: none is tried. */
+    /**
+     * Returns the current run of login outcomes for a node, or null if logins are not tested at
+     * that node.
+     */
     @Nullable LoginRun on(String node) {
         LoginRun now = target == null ? null : run;
         return now != null && now.node().equals(node) ? now : null;
@@ -74,7 +77,8 @@ final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
                 run = null;
                 return;
             }
-            // Silence would make the voters reconnect, to an address that leads to another server.
+            // Report an unidentified server as REJECTED. SILENT would make the voters reconnect, to
+            // an address that now points to another server.
             outcome =
                     e.kind() == NodeException.Kind.UNIDENTIFIED
                             ? ProbeOutcome.REJECTED

@@ -7,7 +7,7 @@ import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
 import java.time.Duration;
 
-/** What is counted and timed. */
+/** Records the health-monitor's metrics. */
 final class Measures {
 
     private final MeterRegistry registry;
@@ -16,7 +16,10 @@ final class Measures {
         this.registry = registry;
     }
 
-    /** {@code pgbaton_probe_seconds}: count and latency by cluster, node, outcome. */
+    /**
+     * Records a probe in {@code pgbaton_probe_seconds}, which counts and times probes by cluster,
+     * node and outcome.
+     */
     void probed(NodeObserved seen) {
         Timer.builder("pgbaton.probe")
                 .description("Probes of nodes")
@@ -25,7 +28,10 @@ final class Measures {
                 .record(Duration.ofNanos((long) (seen.latencyMillis() * 1_000_000)));
     }
 
-    /** {@code pgbaton_pool_looks_total}: by cluster, pool, whether it answered. */
+    /**
+     * Counts a pool check in {@code pgbaton_pool_looks_total}, by cluster, pool and whether the
+     * pool responded.
+     */
     void looked(PoolObserved seen) {
         Tags tags = Tags.of("cluster", seen.cluster(), "pool", seen.pool());
         registry.counter(
@@ -35,8 +41,8 @@ final class Measures {
     }
 
     /**
-     * {@code pgbaton_heartbeat_commit_seconds}: by cluster, node, result ({@code committed}, or the
-     * SQLSTATE or kind of the failure).
+     * Records a heartbeat in {@code pgbaton_heartbeat_commit_seconds}, by cluster, node and result.
+     * The result is {@code committed}, an SQLSTATE, or the kind of failure.
      */
     void heartbeat(String cluster, String node, String result, long nanos) {
         Timer.builder("pgbaton.heartbeat.commit")

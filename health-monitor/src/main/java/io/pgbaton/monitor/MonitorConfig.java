@@ -8,48 +8,53 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The monitor's configuration; unknown keys below {@code pgbaton} are refused at start. Besides
- * these: {@code kafka.bootstrap.servers}, {@code quarkus.http.host}, {@code quarkus.http.port}.
+ * The health-monitor's configuration. Unknown keys under {@code pgbaton} are rejected at startup.
+ * The monitor also uses {@code kafka.bootstrap.servers}, {@code quarkus.http.host} and {@code
+ * quarkus.http.port}.
  */
 @ConfigMapping(prefix = "pgbaton")
 public interface MonitorConfig {
 
-    /** The store of truth. */
+    /** Returns the settings for connecting to etcd, which holds the authoritative cluster state. */
     Etcd etcd();
 
     /**
-     * The place that this monitor looks from: one of the clusters' {@code failover.vantages}.
-     * Required.
+     * Returns the name of the location from which this monitor probes, as listed in the clusters'
+     * {@code failover.vantages}. Required.
      */
     Optional<String> vantage();
 
-    /** This process' name among those of the same vantage. */
+    /** Returns the name that distinguishes this process from other monitors of the same vantage. */
     @WithDefault("1")
     String instance();
 
     /**
-     * {@code host:port} that others reach {@code GET /observations} at; without it the HTTP host
-     * and port, or this machine's name where the host is a wildcard.
+     * Returns the {@code host:port} at which other services reach {@code GET /observations}. The
+     * default is the HTTP host and port, with this machine's name if the HTTP host is a wildcard
+     * address.
      */
     Optional<String> advertisedAddress();
 
-    /** How nodes are probed. */
+    /** Returns the settings for probing nodes. */
     Probe probe();
 
-    /** See {@link #etcd}. */
+    /** The etcd connection settings; see {@link #etcd}. */
     interface Etcd extends EtcdSettings {
-        /** Where its members answer clients, separated by commas. */
+        /** Returns the client URLs of the etcd members, configured as a comma-separated list. */
         @WithDefault("http://127.0.0.1:2379")
         List<String> endpoints();
     }
 
-    /** See {@link #probe}. */
+    /** The probe settings; see {@link #probe}. */
     interface Probe {
-        /** Between two probes of a node. */
+        /** Returns the time between two probes of a node. */
         @WithDefault("250ms")
         Duration interval();
 
-        /** After which a connect or a query counts as silence. */
+        /**
+         * Returns the timeout for a connection attempt or a query, after which the probe's outcome
+         * is {@code SILENT}.
+         */
         @WithDefault("400ms")
         Duration timeout();
     }

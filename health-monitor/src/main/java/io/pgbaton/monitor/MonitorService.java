@@ -24,13 +24,16 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Starts and stops the monitor, in this order: publisher, store, watches, feed, registration. */
+/**
+ * Starts and stops the health-monitor. Its parts start in this order and stop in reverse: event
+ * publisher, etcd client, watches, cluster feed, registration in etcd.
+ */
 @ApplicationScoped
 class MonitorService {
 
     private static final Logger LOG = Logger.getLogger(MonitorService.class);
 
-    /** A reader that waits for news is answered after it in any case. */
+    /** The maximum time for which a long-polling request waits for a changed observation. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
 
     private final MonitorConfig config;
@@ -94,15 +97,16 @@ class MonitorService {
         }
     }
 
-    /** The body of {@code GET /observations}. */
+    /** Returns the body of {@code GET /observations}. */
     Observations.Newest newest(@Nullable String cluster) {
         return observations.newest(config.vantage().orElse(""), clock.now(), cluster);
     }
 
     /**
-     * The body of {@code GET /observations}, after 2 s or once more is news than a reader knows of.
+     * Returns the body of {@code GET /observations} as soon as the change counter differs from the
+     * caller's, or after 2 s.
      *
-     * @param known {@code news} of the answer that it had before
+     * @param known the {@code news} counter from the caller's previous response
      */
     CompletionStage<Observations.Newest> newest(@Nullable String cluster, long known) {
         return observations
@@ -111,13 +115,16 @@ class MonitorService {
                 .thenApply(signalled -> newest(cluster));
     }
 
-    /** Whether the store was listed once, so that every declared node is being probed. */
+    /**
+     * Returns whether the clusters have been read from etcd at least once, so that every declared
+     * node is being probed.
+     */
     boolean listed() {
         Feed now = feed;
         return now != null && now.listed();
     }
 
-    /** What keeps nodes from being asked, by {@code cluster/node}. */
+    /** Returns the reason for each node that cannot be probed, keyed by {@code cluster/node}. */
     SortedMap<String, String> notAsked() {
         return observations.notAsked();
     }

@@ -7,13 +7,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Wakes who waits for an observation that is news. Thread-safe, never blocks. */
+/**
+ * Counts significant changes in the observations, and wakes the long-polling requests that wait for
+ * one. Thread-safe; never blocks.
+ */
 final class NewsSignal {
 
     private final Set<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
     private long count;
 
-    /** Answers all who wait, on another thread. */
+    /** Counts a change and completes all waiting futures, on another thread. */
     void signal() {
         List<CompletableFuture<Void>> answered;
         synchronized (this) {
@@ -26,15 +29,16 @@ final class NewsSignal {
         }
     }
 
-    /** How often something was news since this monitor was started. */
+    /** Returns the number of changes since this monitor started. */
     synchronized long count() {
         return count;
     }
 
     /**
-     * Done at once where the count is another than that, or else with the next news.
+     * Returns a future that completes immediately if the change count differs from {@code known},
+     * and otherwise at the next change.
      *
-     * @param bound done after it in any case
+     * @param bound the time after which the future completes even without a change
      */
     CompletableFuture<Void> otherThan(long known, Duration bound) {
         CompletableFuture<Void> one = new CompletableFuture<>();

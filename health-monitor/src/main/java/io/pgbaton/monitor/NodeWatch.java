@@ -19,9 +19,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes one node for as long as it is in the spec, in a virtual thread of its own: on the grid, at
- * once when the kept-open connection breaks, {@code refusedGap} after a first refusal, and {@code
- * silence} after a first miss.
+ * Probes one node on its own virtual thread, for as long as the node is in the cluster file. Probes
+ * run at a fixed interval, and also immediately when the persistent connection breaks, {@code
+ * refusedGap} after a first refused connection, and {@code silence} after a first missed probe.
  */
 final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
 
@@ -41,18 +41,24 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private @Nullable Duration answerLatency;
     private @Nullable Inflow inflow;
 
-    /** What a watch knows of its cluster. */
+    /** A node watch's access to the other watches of its cluster. */
     interface Neighbours {
-        /** Whether that node takes the writes, as far as is known. */
+        /** Returns whether the given node is the primary, as far as this monitor knows. */
         boolean primary(String node);
 
-        /** Probes all nodes but that one at once. Must not block. */
+        /** Triggers an immediate probe of every node except the given one. Must not block. */
         void wakeAllBut(String node);
 
-        /** How this vantage's heartbeats on that node fare; null where it writes none. */
+        /**
+         * Returns the current run of this vantage's heartbeats on a node, or null if it writes none
+         * there.
+         */
         @Nullable HeartbeatRun heartbeat(String node);
 
-        /** How this vantage's new logins to that node fare; null where it tries none. */
+        /**
+         * Returns the current run of this vantage's test logins to a node, or null if it tests none
+         * there.
+         */
         @Nullable LoginRun logins(String node);
     }
 
@@ -120,7 +126,10 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         };
     }
 
-    /** Whatever was seen before is no run that goes on: nobody looked in between. */
+    /**
+     * Handles a probe that could not be attempted. The current run of outcomes ends, because the
+     * node's state during the gap is unknown.
+     */
     private long notAsked(String trouble, long ended) {
         run = null;
         inflow = null;
@@ -153,7 +162,10 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         return deadline.nextProbe(after, cadence.nextProbe(after));
     }
 
-    /** The connection broke between two probes: see at once whether anybody listens. */
+    /**
+     * Probes immediately, to find out whether the server is still listening. Called when the
+     * connection breaks between two probes.
+     */
     private void broken() {
         task.wake();
     }

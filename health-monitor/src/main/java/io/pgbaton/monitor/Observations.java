@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest observation of each node, of each pool and of etcd, and which nodes could not be
- * asked. Thread-safe, never blocks.
+ * Holds the latest observation of each node, each pool and etcd, and the nodes that could not be
+ * probed. Thread-safe; never blocks.
  */
 final class Observations {
 
@@ -34,12 +34,12 @@ final class Observations {
         }
     }
 
-    /** Signalled when what was put here last is news. */
+    /** Returns the signal that fires when a newly stored observation shows a significant change. */
     NewsSignal newsSignal() {
         return newsSignal;
     }
 
-    /** The one before it; null for the first. */
+    /** Stores a node's observation and returns the previous one, or null if there was none. */
     @Nullable NodeObserved put(NodeObserved seen) {
         if (seen.state() != null && !seen.state().inRecovery()) {
             writable.put(seen.cluster(), seen.node());
@@ -50,9 +50,10 @@ final class Observations {
     }
 
     /**
-     * A node could not be asked: there is no observation of it until it can be.
+     * Records that a node could not be probed, and removes its observation until a probe is
+     * possible again.
      *
-     * @return whether that is new
+     * @return whether the reason differs from the one recorded before
      */
     boolean notAsked(String cluster, String node, String trouble) {
         Subject subject = new Subject(cluster, node);
@@ -60,14 +61,14 @@ final class Observations {
         return !trouble.equals(notAsked.put(subject, trouble));
     }
 
-    /** What keeps nodes from being asked, by {@code cluster/node}. */
+    /** Returns the reason for each node that cannot be probed, keyed by {@code cluster/node}. */
     SortedMap<String, String> notAsked() {
         SortedMap<String, String> troubles = new TreeMap<>();
         notAsked.forEach((s, trouble) -> troubles.put(s.cluster() + "/" + s.name(), trouble));
         return troubles;
     }
 
-    /** The one before it; null for the first. */
+    /** Stores a pool's observation and returns the previous one, or null if there was none. */
     @Nullable PoolObserved put(PoolObserved seen) {
         return pools.put(new Subject(seen.cluster(), seen.pool()), seen);
     }
@@ -76,7 +77,7 @@ final class Observations {
         etcd = seen;
     }
 
-    /** Without a quorum, and with no members, before the first look. */
+    /** Returns etcd's latest health. Before the first check, it shows no quorum and no members. */
     StoreHealth etcd() {
         return etcd;
     }
@@ -91,20 +92,24 @@ final class Observations {
         pools.remove(new Subject(cluster, pool));
     }
 
-    /** The node that last called itself writable, though it may be dead by now; null: none did. */
+    /**
+     * Returns the node that most recently reported being writable, or null if none has. That node
+     * may have failed since.
+     */
     @Nullable String writable(String cluster) {
         return writable.get(cluster);
     }
 
     /**
-     * All of them, or one cluster's.
+     * Returns the latest observations of one cluster or of all clusters.
      *
-     * @param at by the wall clock that the observations have their times from
-     * @param cluster null for all
+     * @param at the current time, by the wall clock that also timestamps the observations
+     * @param cluster the cluster's name, or null for all clusters
      */
     Newest newest(String vantage, Instant at, @Nullable String cluster) {
         Predicate<String> wanted = name -> cluster == null || cluster.equals(name);
-        // Before the rest is read: what comes meanwhile is told again rather than not at all.
+        // Read the counter before the observations, so that a concurrent change is reported twice
+        // rather than missed.
         long news = newsSignal.count();
         return new Newest(
                 vantage,
@@ -118,10 +123,10 @@ final class Observations {
     /**
      * The body of {@code GET /observations}.
      *
-     * @param at when it was put together, by the monitor's wall clock: whoever asked can tell by it
-     *     how old an observation is, although the clocks differ
-     * @param news how often something was news since the monitor was started
-     * @param etcd whether a quorum answers this vantage, and which members do
+     * @param at the time of the response by the monitor's wall clock, from which a client can
+     *     compute an observation's age even if its own clock differs
+     * @param news the number of significant changes since the monitor started
+     * @param etcd whether an etcd quorum responds to this vantage, and which members do
      */
     record Newest(
             String vantage,

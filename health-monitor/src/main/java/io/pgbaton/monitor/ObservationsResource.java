@@ -14,8 +14,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /observations}: the newest observation of every node and pool, in the form that events
- * have, and of etcd; for coordinators that decide, or while Kafka is away, and for people.
+ * Serves {@code GET /observations}: the latest observation of every node and pool, in the same
+ * format as the events, and etcd's health. It is used by operators, and by coordinators while they
+ * make a decision or while Kafka is unreachable.
  */
 @Path("/observations")
 public class ObservationsResource {
@@ -27,10 +28,10 @@ public class ObservationsResource {
     }
 
     /**
-     * All clusters, or one.
+     * Returns the latest observations of all clusters, or of one.
      *
-     * @param after {@code news} of an earlier answer: there is no answer before something else is
-     *     news, or 2 s are over
+     * @param after the {@code news} counter of an earlier response; if given, the response waits
+     *     until the counter changes, for at most 2 s
      */
     @GET
     @NonBlocking

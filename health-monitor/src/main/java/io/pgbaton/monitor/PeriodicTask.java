@@ -4,8 +4,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
 
 /**
- * A virtual thread that repeats one step: at the time that the step itself names, or at once when
- * woken. A wake during a step leads to one more right after it, never to two.
+ * A virtual thread that repeats one step, at the time that the step returns or immediately when
+ * woken. Any number of wake-ups during a step cause exactly one more run right after it.
  */
 final class PeriodicTask implements AutoCloseable {
 
@@ -18,9 +18,11 @@ final class PeriodicTask implements AutoCloseable {
     private volatile boolean open = true;
     private volatile boolean woken;
 
-    /** What is repeated. */
+    /** The work that a {@link PeriodicTask} repeats. */
     interface Step {
-        /** Does it once and says at which {@link Clock#nanos()} it is due again. */
+        /**
+         * Runs the step once, and returns the {@link Clock#nanos()} time at which it is next due.
+         */
         long run();
 
         /** Called once after the last run, in the same thread. */
@@ -37,13 +39,13 @@ final class PeriodicTask implements AutoCloseable {
         thread.start();
     }
 
-    /** Runs the step at once, or once more if it is running. Never blocks. */
+    /** Runs the step immediately, or once more if it is currently running. Never blocks. */
     void wake() {
         woken = true;
         LockSupport.unpark(thread);
     }
 
-    /** Ends it: what the step waits for is interrupted, the thread ends by itself. */
+    /** Stops the task by interrupting its thread. Does not wait for the thread to exit. */
     @Override
     public void close() {
         open = false;

@@ -13,14 +13,18 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in through one PgBouncer every few seconds, up to a server that nobody used before: what the
- * console says of connections that stand is no answer to those who need a new one.
+ * Logs in through one PgBouncer every few seconds, all the way to a new server connection. The
+ * admin console shows only existing connections, not whether a new one can be opened.
  */
 final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(PoolLoginWatch.class);
 
-    /** Said once a server has begun the transaction: with pool_mode = statement none may last. */
+    /**
+     * Part of the error that PgBouncer returns with {@code pool_mode = statement}, which allows no
+     * open transaction. It arrives after a server has started the transaction, so the login has
+     * worked.
+     */
     private static final String STATEMENT_MODE = "statement pooling mode";
 
     private final String pool;
@@ -47,7 +51,10 @@ final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
         task.start();
     }
 
-    /** Adds what came of the logins; none is tried while clients are to wait. */
+    /**
+     * Returns a pool's observation with the login results added. Also suspends the test logins
+     * while the pool is paused, is unreachable or has none of the cluster's databases.
+     */
     PoolObserved in(PoolObserved seen) {
         open = seen.reachable() && seen.paused().isEmpty() && !seen.targets().isEmpty();
         return logins.in(seen, login.role().user());
@@ -77,8 +84,9 @@ final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
     }
 
     /**
-     * In an open transaction the session has a server to itself, and PgBouncer keeps none whose
-     * client left it so: the next login needs a new one again.
+     * Tests one login, and returns its failure or null. The session starts a transaction to get its
+     * own server connection, and then disconnects. PgBouncer closes a server connection that is
+     * left in a transaction, so the next test needs a new one again.
      */
     private @Nullable NodeException attempt() {
         try {

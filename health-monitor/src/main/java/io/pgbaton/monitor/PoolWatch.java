@@ -8,7 +8,7 @@ import io.pgbaton.monitor.domain.PoolObserver;
 import io.pgbaton.monitor.domain.WatchPlan.PoolTarget;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at one pool once a second, in a virtual thread of its own. */
+/** Checks one pool once a second, on its own virtual thread. */
 final class PoolWatch implements PeriodicTask.Step, AutoCloseable {
 
     private final String cluster;

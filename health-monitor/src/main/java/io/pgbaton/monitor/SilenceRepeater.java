@@ -13,7 +13,7 @@ final class SilenceRepeater implements PeriodicTask.Step {
 
     private static final Duration EVERY = Duration.ofMillis(400);
 
-    /** Reports that are at most this far apart need no repetition. */
+    /** The longest gap between two reports that makes repeating them unnecessary. */
     private static final Duration OFTEN_ENOUGH = Duration.ofMillis(800);
 
     private final Clock clock;

@@ -7,14 +7,18 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import org.jboss.logging.Logger;
 
-/** Checks the configuration before anything starts; each refusal says what to do. */
+/**
+ * Validates the health-monitor's configuration before anything starts. Each error message says how
+ * to fix the setting.
+ */
 final class Startup {
 
     private static final Logger LOG = Logger.getLogger(Startup.class);
     private static final Duration LEAST = Duration.ofMillis(10);
 
     /**
-     * Coordinators fetch an observation up to 500 ms after it was made, and discard it after 1 s.
+     * The maximum probe interval. Coordinators fetch an observation up to 500 ms after it was made,
+     * and discard it after 1 s.
      */
     private static final Duration LONGEST_INTERVAL = Duration.ofMillis(400);
 
@@ -24,9 +28,10 @@ final class Startup {
     private Startup() {}
 
     /**
-     * The settings that the watches share.
+     * Returns the validated settings that all watches share.
      *
-     * @throws IllegalArgumentException says which key is wrong, and what to write
+     * @throws IllegalArgumentException if a setting is invalid; the message names the key and the
+     *     values it accepts
      */
     static WatchSettings settings(MonitorConfig config) {
         String vantage =
@@ -85,8 +90,8 @@ final class Startup {
     }
 
     /**
-     * {@code host:port} that others reach this process at, with {@code https://} before it where
-     * they have to speak that.
+     * Returns the {@code host:port} at which other services reach this process, prefixed with
+     * {@code https://} if it serves HTTPS.
      */
     static String advertised(MonitorConfig config, boolean https, String httpHost, int httpPort) {
         String address =

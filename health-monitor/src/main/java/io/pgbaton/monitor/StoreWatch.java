@@ -6,7 +6,10 @@ import io.pgbaton.cluster.store.Store.StoreHealth;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
-/** Looks at the store's health and keeps this process registered in it, once a second. */
+/**
+ * Checks etcd's health once a second, and holds this process's registration in etcd until the
+ * monitor stops.
+ */
 final class StoreWatch implements PeriodicTask.Step {
 
     private static final Logger LOG = Logger.getLogger(StoreWatch.class);

@@ -9,7 +9,10 @@ import io.pgbaton.monitor.domain.News;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What every watch looks with and tells to. */
+/**
+ * The dependencies that all watches share: the settings, dialer and clock for probing, and the
+ * destinations of the results.
+ */
 record WatchContext(
         WatchSettings settings,
         NodeDialer dialer,

@@ -5,25 +5,27 @@ import io.pgbaton.connect.node.Login;
 import java.time.Duration;
 
 /**
- * What every watch of this process shares.
+ * The settings that all watches of this process share.
  *
- * @param vantage where it looks from
- * @param instance its name among those of the same vantage
- * @param interval between two probes of a node
- * @param timeout of one connect or query
+ * @param vantage the location from which this monitor probes
+ * @param instance the name of this process among the monitors of the same vantage
+ * @param interval the time between two probes of a node
+ * @param timeout the timeout of one connection attempt or query
  */
 record WatchSettings(String vantage, String instance, Duration interval, Duration timeout) {
 
-    /** Between two heartbeats, and between two looks at a pool. */
+    /** The interval between heartbeats, and between checks of a pool. */
     static final Duration SLOW = Duration.ofSeconds(1);
 
-    /** Between two new logins to a primary. */
+    /** The interval between test logins to a primary. */
     static final Duration LOGINS = Duration.ofSeconds(2);
 
-    /** Between two new logins through a pool, each of which it logs. */
+    /**
+     * The interval between test logins through a pool, each of which the pool writes to its log.
+     */
     static final Duration POOL_LOGINS = Duration.ofSeconds(5);
 
-    /** Clients do not wait longer, either. */
+    /** The timeout of a test login. Clients would not wait longer either. */
     static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(3);
 
     /** How long a heartbeat's commit may wait for its standby. */
@@ -37,12 +39,15 @@ record WatchSettings(String vantage, String instance, Duration interval, Duratio
         return login(role, "postgres", "pgbaton-login-" + vantage);
     }
 
-    /** As a client of a pool. */
+    /** Returns the login for connecting through a pool as a client would. */
     Login clientLogin(Role role, String database) {
         return login(role, database, "pgbaton-login-" + vantage);
     }
 
-    /** With a name of its own: its leftovers are found by it. */
+    /**
+     * Returns the login for heartbeats. Its {@code application_name} is unique to this monitor, so
+     * that its leftover backends can be found.
+     */
     Login heartbeatLogin(Role role) {
         return login(role, "postgres", "pgbaton-heartbeat-" + vantage + "-" + instance);
     }

@@ -1,6 +1,6 @@
 /**
- * The health-monitor: observes nodes, pools and the store from one vantage and publishes what it
- * saw. This package starts, stops and connects the parts.
+ * The health-monitor, which probes nodes, pools and etcd from one vantage and publishes its
+ * observations. This package wires up, starts and stops its parts.
  */
 @NullMarked
 package io.pgbaton.monitor;

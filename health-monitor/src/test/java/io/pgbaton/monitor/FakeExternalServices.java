@@ -17,7 +17,10 @@ import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** A store with one cluster, nodes that answer, a bus that keeps what it gets. */
+/**
+ * Fakes of the external systems: an etcd with one cluster, nodes that respond, and an event bus
+ * that records what is published.
+ */
 @Singleton
 class FakeExternalServices implements ExternalServices {
 

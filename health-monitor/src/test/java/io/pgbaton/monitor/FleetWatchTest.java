@@ -110,7 +110,10 @@ class FleetWatchTest {
         assertThat(seen("pg3")).hasSize(1);
     }
 
-    /** A dead primary would otherwise be called alive, or an old sight of it stand. */
+    /**
+     * Otherwise a dead primary would be reported as alive, or its outdated observation would
+     * remain.
+     */
     @Test
     void shouldSayNothingOfANodeThatItHasNoPasswordForAndTellWhy() {
         // Given

@@ -17,7 +17,10 @@ import java.net.http.HttpResponse;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** The whole service with {@link FakeExternalServices}: configuration, wiring, HTTP. */
+/**
+ * Tests the configuration, wiring and HTTP endpoints of the whole service, using {@link
+ * FakeExternalServices}.
+ */
 @QuarkusTest
 class MonitorServiceTest {
 

@@ -27,7 +27,7 @@ class NewsSignalTest {
         assertThat(newsSignal.count()).isEqualTo(1);
     }
 
-    /** Or what came between two questions would be heard of with the next news only. */
+    /** Otherwise a change between two requests would be reported only with the next change. */
     @Test
     void shouldAnswerAtOnceWhoMissedNews() {
         // Given
@@ -38,7 +38,7 @@ class NewsSignalTest {
         assertThat(newsSignal.otherThan(known, LONG)).isDone();
     }
 
-    /** A reader that knows of more than there was knows another monitor: this one was restarted. */
+    /** A reader's counter can be higher than the monitor's only if the monitor has restarted. */
     @Test
     void shouldAnswerAtOnceWhoKnowsOfMore() {
         assertThat(newsSignal.otherThan(7, LONG)).isDone();

@@ -19,17 +19,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes that behave as a test says; all answer until told otherwise. */
+/** A dialer for fake nodes whose behavior a test controls. By default, all nodes respond. */
 final class ScriptedNodes implements NodeDialer {
 
     enum Behaviour {
         ANSWERS,
         REFUSES,
-        /** The monitor has no password for it. */
+        /** The monitor has no password for the node. */
         NO_PASSWORD,
-        /** One connect times out at once, and the following ones hang. */
+        /** The first connection attempt times out immediately, and the following ones hang. */
         TIMES_OUT_THEN_HANGS,
-        /** Connects hang until the test ends or the thread is interrupted. */
+        /** Connection attempts hang until the test ends or the thread is interrupted. */
         HANGS
     }
 
@@ -43,13 +43,13 @@ final class ScriptedNodes implements NodeDialer {
         behaviours.put(node, behaviour);
     }
 
-    /** Refuses from now on, and breaks what is open, as a killed host does. */
+    /** Simulates a killed server: breaks the node's open connections and refuses new ones. */
     void kill(String node) {
         behave(node, Behaviour.REFUSES);
         breakOff(node);
     }
 
-    /** Breaks what is open. */
+    /** Breaks the node's open connections. */
     void breakOff(String node) {
         sessions.getOrDefault(node, List.of()).forEach(FakeSession::abort);
     }
@@ -83,7 +83,7 @@ final class ScriptedNodes implements NodeDialer {
         };
     }
 
-    /** The answer to a probe. */
+    /** Returns a result row for the probe query. */
     static Rows answer(boolean standby) {
         Map<String, @Nullable String> row = new LinkedHashMap<>();
         row.put("recovering", standby ? "t" : "f");

@@ -26,7 +26,10 @@ import net.jqwik.api.constraints.IntRange;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** When a vantage reports a silent node, with a controlled clock. All times are milliseconds. */
+/**
+ * Tests when a vantage reports a node as silent, using a controlled clock. All times are in
+ * milliseconds.
+ */
 class SilenceDetectionTest {
 
     private static final List<String> VANTAGES = List.of("a", "b", "c");
@@ -120,11 +123,14 @@ class SilenceDetectionTest {
             this.silence = silence;
             this.from = from;
             this.until = until;
-            // The monotonic clocks of different hosts have nothing in common.
+            // The monotonic clocks of different hosts have unrelated origins.
             this.origin = 77L * VANTAGES.indexOf(name);
         }
 
-        /** Runs the watch, and returns when it first reported misses for the whole silence. */
+        /**
+         * Runs the watch, and returns the time at which it first reported missed probes for the
+         * whole {@code silence} period.
+         */
         OptionalLong reportedAt() {
             List<NodeObserved> seen = new ArrayList<>();
             WatchContext context =

@@ -3,14 +3,16 @@ package io.pgbaton.monitor;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 
-/** Cluster files of cluster orders with nodes pg1 and pg2. */
+/** Builds cluster files for the cluster "orders" with the nodes pg1 and pg2. */
 public final class TwoNodes {
 
     private TwoNodes() {}
 
     /**
-     * @param secondPort pg2's
-     * @param more further lines of the spec, indented by two
+     * Returns the parsed cluster file.
+     *
+     * @param secondPort the port of pg2
+     * @param more additional lines for the spec, indented by two spaces
      */
     public static ClusterSpec orders(int secondPort, String more) {
         String yaml =

@@ -20,9 +20,9 @@ import io.pgbaton.pools.reconcile.PoolIdentity;
 import java.util.Objects;
 
 /**
- * Makes what a pool of each type is reached through.
+ * Creates the adapters through which a pool is accessed, according to its type.
  *
- * @param onLost called when a console's connection broke; must not block
+ * @param onLost called when the connection to an admin console is lost; must not block
  */
 record PoolAccessFactory(NodeDialer dialer, Store store, PoolsConfig config, Runnable onLost) {
 

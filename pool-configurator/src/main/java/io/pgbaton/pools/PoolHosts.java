@@ -33,14 +33,16 @@ final class PoolHosts implements AutoCloseable {
 
     private final @Nullable HostsFile file;
 
-    /** By cluster and host name, the address at which the server was identified. */
+    /** The address at which each server was identified, by cluster and host name. */
     private final Map<String, Map<String, Optional<String>>> names = new ConcurrentHashMap<>();
 
     private volatile @Nullable Thread thread;
     private @Nullable String lastError;
 
     /**
-     * @param path null if the pools resolve host names themselves
+     * Creates the maintainer of the pools' hosts file.
+     *
+     * @param path the hosts file, or null if the pools resolve host names themselves
      * @throws IllegalArgumentException if the path is this process's own hosts file
      */
     PoolHosts(@Nullable Path path) {
@@ -59,7 +61,9 @@ final class PoolHosts implements AutoCloseable {
     }
 
     /**
-     * @param loaded whether all clusters have been read; until then the old entries stay
+     * Writes the hosts file, and starts updating it in the background.
+     *
+     * @param loaded whether all clusters have been read; until then the old entries are kept
      */
     void start(BooleanSupplier loaded) {
         HostsFile hosts = file;
@@ -70,7 +74,7 @@ final class PoolHosts implements AutoCloseable {
         }
     }
 
-    /** Takes a cluster's newest view. */
+    /** Updates the required host names from a cluster's latest view. */
     void accept(ClusterView view) {
         Map<String, Optional<String>> wanted = namesOf(view);
         Map<String, Optional<String>> before = names.put(view.name(), wanted);

@@ -9,54 +9,63 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The pool-configurator's settings. Everything about the pools themselves is in the cluster file.
- */
+/** The pool-configurator's settings. The pools themselves are configured in the cluster file. */
 @ConfigMapping(prefix = "pgbaton")
 public interface PoolsConfig {
 
-    /** This process's name in records and events; unique among the configurators. */
+    /**
+     * Returns this process's name in etcd records and events, which must be unique among the
+     * configurators.
+     */
     @WithDefault("configurator-1")
     String instance();
 
     /**
-     * The names of the pools that it leads; without it all of them. It writes a pool's file on its
-     * own host, so each PgBouncer host has a configurator for that host's.
+     * Returns the names of the pools that this configurator manages; the default is all pools. A
+     * configurator writes a pool's include file on its own host, so each PgBouncer host needs a
+     * configurator for its pools.
      */
     Optional<Set<String>> pools();
 
-    /** The file that the pools on this host have mounted as /etc/hosts (docs/dns.md). */
+    /** Returns the file that the pools on this host have mounted as /etc/hosts (docs/dns.md). */
     Optional<Path> hostsFile();
 
-    /** Where etcd is. */
+    /** Returns the settings for connecting to etcd. */
     Etcd etcd();
 
-    /** How long clients may be held back. */
+    /** Returns the settings that limit how long clients are paused. */
     Pause pause();
 
-    /** How often pools are looked at. */
+    /** Returns the settings for how often pools are checked. */
     Reconcile reconcile();
 
-    /** See {@link #etcd}. */
+    /** The etcd connection settings; see {@link #etcd}. */
     interface Etcd extends EtcdSettings {
-        /** {@code http://host:port} of every member, separated by commas. */
+        /**
+         * Returns the {@code http://host:port} of every etcd member, configured as a
+         * comma-separated list.
+         */
         @WithDefault("http://127.0.0.1:2379")
         List<String> endpoints();
     }
 
-    /** See {@link #pause}. */
+    /** The pause settings; see {@link #pause}. */
     interface Pause {
         /**
-         * How long a suspicion alone may hold clients back; a recovery under way holds them until
-         * it ends. Must stay below the pools' query_wait_timeout.
+         * Returns how long clients may be paused while the primary is only suspected to have
+         * failed. A failover or switchover in progress pauses them until it ends. Must be less than
+         * the pools' {@code query_wait_timeout}.
          */
         @WithDefault("2s")
         Duration bound();
     }
 
-    /** See {@link #reconcile}. */
+    /** The reconciliation settings; see {@link #reconcile}. */
     interface Reconcile {
-        /** Between two looks at a pool when nothing happens; drift is repaired by then. */
+        /**
+         * Returns the interval between checks of a pool while nothing changes. Configuration drift
+         * is repaired within this time.
+         */
         @WithDefault("1s")
         Duration interval();
     }

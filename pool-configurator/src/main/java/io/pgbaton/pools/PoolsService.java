@@ -37,7 +37,10 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Wires the service: the store's feed in, one worker a pool, events out. */
+/**
+ * Wires up the pool-configurator: it follows the clusters in etcd, runs one worker per pool, and
+ * publishes events.
+ */
 @ApplicationScoped
 public class PoolsService {
 
@@ -110,13 +113,13 @@ public class PoolsService {
         }
     }
 
-    /** All pools as they were seen last. */
+    /** Returns the most recently observed status of every pool. */
     public List<PoolStatus> pools() {
         PoolFleet pools = fleet;
         return pools == null ? List.of() : pools.statuses();
     }
 
-    /** Whether the store was read at least once. */
+    /** Returns whether the clusters have been read from etcd at least once. */
     public boolean loaded() {
         ClusterFeed views = feed;
         return views != null && views.loaded();

@@ -3,7 +3,10 @@ package io.pgbaton.pools;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** The wall clock as it was at the start, carried on by the monotonic one: it never jumps. */
+/**
+ * A clock that starts at the wall-clock time and then advances with the monotonic clock, so it
+ * never jumps.
+ */
 final class SteadyClock implements InstantSource {
     private final Instant start = Instant.now();
     private final long startNanos = System.nanoTime();

@@ -1,4 +1,4 @@
-/** The pool-configurator: its settings and its wiring. */
+/** The pool-configurator service: its settings and wiring. */
 @NullMarked
 package io.pgbaton.pools;
 

@@ -19,12 +19,12 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What the store declares, put together for a test. */
+/** Builds the declared state of a pool for tests. */
 public final class Declarations {
 
     private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
 
-    /** Two nodes, one pool of two databases. */
+    /** A cluster with two nodes and one pool of two databases. */
     public static final ClusterSpec SPEC =
             read(
                     """
@@ -94,7 +94,10 @@ public final class Declarations {
         return this;
     }
 
-    /** One whose nodes are prepared: clients are to wait. */
+    /**
+     * Adds the journal of a switchover that has finished preparing its nodes, so that clients must
+     * be queued.
+     */
     public Declarations switchover(long epoch) {
         journal =
                 Journal.begin(

@@ -15,9 +15,10 @@ import org.apache.kafka.common.KafkaException;
 import org.jboss.logging.Logger;
 
 /**
- * Follows topics from a thread of its own, beginning with what comes after its first contact: every
- * partition, in no group, so that each process hears everything and no rebalance ever holds it up.
- * Survives outages where it stood.
+ * Consumes Kafka topics on its own thread, starting with the events published after it first
+ * reaches a broker. It reads every partition and joins no consumer group, so each process receives
+ * every event and is never delayed by a rebalance. After an outage it resumes from its last
+ * offsets.
  */
 public final class EventFollower implements AutoCloseable {
 
@@ -34,10 +35,10 @@ public final class EventFollower implements AutoCloseable {
     private volatile long contactAt = System.nanoTime();
 
     /**
-     * Starts to follow; returns at once.
+     * Starts consuming in the background and returns immediately.
      *
-     * @param onEvent told of each event in its partition's order, on the follower's thread; while
-     *     it is busy nothing else is read
+     * @param onEvent called on the follower's thread for each event, in partition order; no other
+     *     event is read until it returns
      */
     public EventFollower(
             Brokers brokers, Set<Topic> topics, java.util.function.Consumer<Envelope> onEvent) {
@@ -54,7 +55,10 @@ public final class EventFollower implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("event-follower").start(this::run);
     }
 
-    /** How long ago a broker answered last: the feed's age, however little there is to read. */
+    /**
+     * Returns the time since a broker last responded. This shows how current the event stream is,
+     * even if the topics are idle.
+     */
     public Duration sinceContact() {
         return Duration.ofNanos(System.nanoTime() - contactAt);
     }

@@ -30,11 +30,11 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes events to Kafka, from a thread of its own. {@link #publish} never blocks and never
- * throws; while Kafka is away events wait in a bounded queue (observations are dropped first) and
- * go out, oldest first, once it is back. An event may be delivered twice, with the same {@code
- * ce_id}. Nothing is sent to a topic before it exists; the events of a topic that Kafka refuses to
- * create wait, without holding up the others.
+ * Publishes events to Kafka on its own thread. {@link #publish} never blocks and never throws.
+ * While Kafka is unreachable, events wait in a bounded queue, which drops observations first, and
+ * are sent oldest first when Kafka is back. An event may be delivered twice, with the same {@code
+ * ce_id}. Nothing is sent to a topic before it exists. If Kafka refuses to create a topic, its
+ * events wait without delaying those of other topics.
  */
 public final class EventPublisher implements AutoCloseable {
 
@@ -60,7 +60,7 @@ public final class EventPublisher implements AutoCloseable {
     private volatile boolean broken;
 
     /**
-     * Starts to connect; returns at once.
+     * Starts connecting to Kafka in the background and returns immediately.
      *
      * @param source the CloudEvents source, {@code /pgbaton/<service>/<vantage or host>}
      */
@@ -83,40 +83,41 @@ public final class EventPublisher implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("event-publisher").start(this::run);
     }
 
-    /** Takes an event in, to be sent soon; its time is now. */
+    /** Queues an event to be sent as soon as possible, with the current time as its timestamp. */
     public void publish(Event event) {
         outbox.add(Envelope.of(source, Instant.now(), event));
     }
 
     /**
-     * Takes an event in that says nothing new; its time is now. It goes with the next event that
-     * does, or after half a second, unless a newer one of the same subject comes before that.
+     * Queues a low-priority event that reports no change, with the current time as its timestamp.
+     * The event is sent together with the next normal event, or after half a second, unless a newer
+     * event with the same subject replaces it first.
      */
     public void publishAtLeisure(Event event) {
         outbox.addAtLeisure(Envelope.of(source, Instant.now(), event), LEISURE);
     }
 
-    /** How many events wait. */
+    /** Returns the number of queued events. */
     public int queued() {
         return outbox.size();
     }
 
-    /** How many events were given up since the start. */
+    /** Returns the number of events dropped since this publisher started. */
     public long dropped() {
         return outbox.dropped();
     }
 
-    /** How many events Kafka has acknowledged since the start. */
+    /** Returns the number of events that Kafka has acknowledged since this publisher started. */
     public long published() {
         return published.sum();
     }
 
-    /** Whether the newest answers of Kafka were failures, or none came. */
+    /** Returns whether the latest requests to Kafka failed or got no response. */
     public boolean failing() {
         return failing;
     }
 
-    /** Sends what waits, for one second at most. */
+    /** Sends the queued events for at most one second, and then stops the publisher. */
     @Override
     public void close() {
         closed = true;
@@ -171,7 +172,7 @@ public final class EventPublisher implements AutoCloseable {
         }
     }
 
-    /** Sends until it is closed, or the producer has to be renewed. */
+    /** Sends events until the publisher is closed or the producer must be recreated. */
     private void send(Producer<String, byte[]> producer) throws InterruptedException {
         warmUp(producer);
         while (!broken) {
@@ -203,7 +204,7 @@ public final class EventPublisher implements AutoCloseable {
         }
     }
 
-    /** Has the topics' metadata fetched now, so that the first event does not wait for it. */
+    /** Fetches the topics' metadata in advance, so that the first event does not wait for it. */
     private void warmUp(Producer<String, byte[]> producer) {
         for (Topic topic : topics.usable()) {
             try {
@@ -215,7 +216,7 @@ public final class EventPublisher implements AutoCloseable {
         }
     }
 
-    /** Runs on the producer's thread. */
+    /** Handles the result of sending one event. Runs on the producer's thread. */
     private void answered(Outbox.Entry entry, @Nullable Exception e) {
         inFlight.release();
         if (e == null) {
@@ -244,7 +245,10 @@ public final class EventPublisher implements AutoCloseable {
         }
     }
 
-    /** Whether the event, rather than the connection, is what is wrong. */
+    /**
+     * Returns whether the failure is caused by the event itself rather than by the connection, so
+     * that a retry cannot succeed.
+     */
     private static boolean hopeless(Exception e) {
         return e instanceof RecordTooLargeException
                 || e instanceof InvalidTopicException

@@ -9,15 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** An event as it lies in Kafka: its attributes as headers, its data as the value. */
+/**
+ * Decodes events from Kafka records, which carry the event's attributes as headers and its data as
+ * the value.
+ */
 public final class EventRecord {
 
     private EventRecord() {}
 
     /**
-     * What a record tells; empty when it is of a type that this version does not know.
+     * Returns the event in a Kafka record, or empty if this version does not know the event's type.
      *
-     * @throws MalformedEvent when it is no event
+     * @throws MalformedEvent if the record is not a valid event
      */
     public static Optional<Envelope> decode(ConsumerRecord<?, byte[]> record) {
         Map<String, String> headers = new HashMap<>();

@@ -7,8 +7,9 @@ import org.apache.kafka.common.MetricName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a broker answered a fetch, be it empty: the consumer's own count of them ({@code
- * fetch-total}) is the one sign of life that an idle topic gives.
+ * Detects whether a Kafka broker has responded to a fetch request, even with no records. The
+ * consumer's {@code fetch-total} metric is the only evidence that the broker is alive while a topic
+ * is idle.
  */
 public final class Fetches {
 
@@ -21,7 +22,10 @@ public final class Fetches {
         this.seen = total();
     }
 
-    /** Whether one was answered since this was asked last, or since the beginning. */
+    /**
+     * Returns whether a broker has responded to a fetch since the previous call, or since
+     * construction for the first call.
+     */
     public boolean answeredSinceLastAsked() {
         double before = seen;
         seen = total();

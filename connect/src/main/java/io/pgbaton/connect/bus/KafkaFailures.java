@@ -3,14 +3,15 @@ package io.pgbaton.connect.bus;
 import io.pgbaton.cluster.tls.CertificateFlaw;
 import org.apache.kafka.common.KafkaException;
 
-/** Why Kafka's clients fail, for people. */
+/** Turns exceptions of the Kafka clients into readable messages. */
 public final class KafkaFailures {
 
     private KafkaFailures() {}
 
     /**
-     * What they say, or what is wrong with a certificate: they only say that a handshake failed; or
-     * what is wrong with a setting: they only say that they could not be made.
+     * Returns the most useful message for a Kafka client's exception. For a bad certificate or
+     * setting this is the underlying cause, because the client itself reports only that the
+     * handshake failed or that it could not be constructed.
      */
     public static String of(Exception failure) {
         String flaw = CertificateFlaw.words(failure);

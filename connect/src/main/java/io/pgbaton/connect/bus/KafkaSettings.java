@@ -16,10 +16,10 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * How Kafka's clients are set, so that a broker's death costs a service no time (and little to the
- * events); each value was measured against a broker that was killed and came back. What is not set
- * here is as the user has it. The user's {@code request.timeout.ms} raises all timeouts in
- * proportion, for a broker that is far away or slow.
+ * Builds the settings of the Kafka clients so that a broker failure does not block a service and
+ * delays events only briefly. Each value was measured by killing and restarting a broker. Settings
+ * that are not set here keep the user's values. For a distant or slow broker, the user's {@code
+ * request.timeout.ms} raises all timeouts in proportion.
  */
 public final class KafkaSettings {
 
@@ -28,20 +28,22 @@ public final class KafkaSettings {
 
     private KafkaSettings() {}
 
-    /** Acknowledged by all in-sync replicas; an outage never blocks a send for long. */
+    /**
+     * Returns the producer settings: all in-sync replicas must acknowledge an event, and an outage
+     * never blocks a send for long.
+     */
     static Map<String, Object> producer(Brokers brokers) {
         Map<String, Object> settings = common(brokers);
         settings.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
         settings.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
         settings.put(ProducerConfig.ACKS_CONFIG, "all");
-        // With it a producer takes a whole processor while its broker is slow: when events expire
-        // on
-        // their way it asks without a pause whether it may number the next ones. Events have ids,
-        // and
-        // one request at a time keeps their order.
+        // An idempotent producer uses a whole CPU while its broker is slow: when events expire in
+        // flight, it checks in a busy loop whether it may assign the next sequence numbers.
+        // Idempotence is not needed, because events have IDs and a single in-flight request
+        // preserves their order.
         settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
         settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
-        // What is handed over together goes together.
+        // Events that are submitted together are sent in one batch.
         settings.put(ProducerConfig.LINGER_MS_CONFIG, 1);
         settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, scaled(brokers, 200));
         settings.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, requestMillis(brokers));
@@ -49,7 +51,10 @@ public final class KafkaSettings {
         return settings;
     }
 
-    /** Without a group: the follower assigns itself all partitions and commits nothing. */
+    /**
+     * Returns the consumer settings. There is no consumer group: the follower assigns itself all
+     * partitions and commits no offsets.
+     */
     static Map<String, Object> consumer(Brokers brokers) {
         Map<String, Object> settings = common(brokers);
         settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, StringDeserializer.class);
@@ -63,7 +68,7 @@ public final class KafkaSettings {
         return settings;
     }
 
-    /** For creating topics. */
+    /** Returns the settings of the admin client that creates topics. */
     static Map<String, Object> admin(Brokers brokers) {
         Map<String, Object> settings = common(brokers);
         settings.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, scaled(brokers, 2_000));
@@ -72,9 +77,10 @@ public final class KafkaSettings {
     }
 
     /**
-     * The user's {@code request.timeout.ms}, within one second (the default) and ten minutes.
+     * Returns the user's {@code request.timeout.ms}, limited to between one second (the default)
+     * and ten minutes.
      *
-     * @throws ConfigException if it is not a number
+     * @throws ConfigException if the setting is not a number
      */
     public static int requestMillis(Brokers brokers) {
         String name = CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG;
@@ -103,7 +109,8 @@ public final class KafkaSettings {
     private static Map<String, Object> common(Brokers brokers) {
         keepHosts(brokers);
         Map<String, Object> settings = new HashMap<>(brokers.settings());
-        // One process's clients are in no group and no transaction, whatever its settings say.
+        // These clients use no consumer group and no transactions, even if the user's settings
+        // configure them.
         settings.keySet().removeIf(name -> name.startsWith("group."));
         settings.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, brokers.bootstrap());

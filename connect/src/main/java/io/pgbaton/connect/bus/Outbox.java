@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events that wait to be sent, in order, bounded. What a person or a service must know goes before
- * observations, and observations are dropped before anything else is: the next round brings newer
- * ones. Thread-safe.
+ * A bounded, ordered queue of events that are waiting to be sent. Observations are sent after all
+ * other events, which operators and services depend on. They are also dropped first, because the
+ * next probes produce newer ones. Thread-safe.
  */
 final class Outbox {
 
@@ -24,10 +24,13 @@ final class Outbox {
     private final TreeMap<Long, Envelope> news = new TreeMap<>();
     private final TreeMap<Long, Envelope> observations = new TreeMap<>();
 
-    /** Where what waits at leisure stands. */
+    /** The sequence number of the latest low-priority event of each subject. */
     private final Map<Subject, Long> leisurely = new HashMap<>();
 
-    /** The events of topics that cannot be used now; they are not in the way of the others. */
+    /**
+     * The events of topics that are currently unusable, kept apart so that they do not block other
+     * events.
+     */
     private final TreeMap<Long, Envelope> held = new TreeMap<>();
 
     private Set<Topic> unusable = Set.of();
@@ -41,7 +44,7 @@ final class Outbox {
         this.capacity = capacity;
     }
 
-    /** An event with its place in the order. */
+    /** An event with its sequence number in the queue. */
     record Entry(long sequence, Envelope envelope) {
         Topic topic() {
             return EventType.of(envelope.data()).topic();
@@ -54,19 +57,22 @@ final class Outbox {
 
     private record Subject(Class<?> type, String cluster, String name) {}
 
-    /** Takes an event in that is to go at once; what waited at leisure goes with it. */
+    /** Queues an event to be sent immediately, together with any waiting low-priority events. */
     synchronized void add(Envelope envelope) {
         put(new Entry(++sequence, envelope));
         hurry();
     }
 
-    /** Nobody waits for what may come any more; what still comes goes at once. */
+    /**
+     * Closes the queue: {@link #take} no longer waits for new events, and events that are still
+     * added are due immediately.
+     */
     synchronized void close() {
         closed = true;
         hurry();
     }
 
-    /** Nothing waits at leisure any more. */
+    /** Makes all queued low-priority events due immediately. */
     synchronized void hurry() {
         dueUpTo = sequence;
         dueAt = Long.MAX_VALUE;
@@ -74,9 +80,9 @@ final class Outbox {
     }
 
     /**
-     * Takes an event in that says nothing new: it waits until another one goes, or for that long,
-     * so that a broker has few requests with much in each. A newer one of the same subject takes
-     * its place.
+     * Queues a low-priority event that reports no change. The event waits until another event is
+     * sent, or for {@code atMost}, so that the broker receives a few large requests. A newer event
+     * with the same subject replaces it.
      */
     synchronized void addAtLeisure(Envelope envelope, Duration atMost) {
         Event event = envelope.data();
@@ -95,7 +101,8 @@ final class Outbox {
     }
 
     /**
-     * Puts an event that was not delivered back where it was; an observation is dropped instead.
+     * Returns an undelivered event to its original position in the queue. An observation is dropped
+     * instead.
      */
     synchronized void putBack(Entry entry) {
         if (entry.observation()) {
@@ -106,7 +113,10 @@ final class Outbox {
         }
     }
 
-    /** The next event to be sent; waits for one at most so long; null when none came. */
+    /**
+     * Removes and returns the next event to send, waiting up to {@code millis} for one. Returns
+     * null if no event became due.
+     */
     synchronized @Nullable Entry take(long millis) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (true) {
@@ -137,7 +147,10 @@ final class Outbox {
         return new Entry(first.getKey(), first.getValue());
     }
 
-    /** From now on the events of these topics, and only these, wait; observations are dropped. */
+    /**
+     * Holds back the events of the given topics, and releases those of all other topics.
+     * Observations are dropped rather than held back.
+     */
     synchronized void holdBack(Set<Topic> topics) {
         if (topics.equals(unusable)) {
             return;
@@ -162,12 +175,12 @@ final class Outbox {
         return sendable() + held.size();
     }
 
-    /** How many events wait that are not held back. */
+    /** Returns the number of queued events that are not held back. */
     synchronized int sendable() {
         return news.size() + observations.size();
     }
 
-    /** How many events were given up since the start. */
+    /** Returns the number of events dropped since the queue was created. */
     synchronized long dropped() {
         return dropped;
     }
@@ -185,7 +198,8 @@ final class Outbox {
             held.put(entry.sequence(), entry.envelope());
         }
         if (size() > capacity) {
-            // Held events give way to observations once they fill half of the queue.
+            // Once held-back events fill more than half of the queue, they are dropped before
+            // observations.
             TreeMap<Long, Envelope> victims = observations.isEmpty() ? news : observations;
             (victims.isEmpty() || held.size() > capacity / 2 ? held : victims).pollFirstEntry();
             dropped++;

@@ -14,8 +14,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Which partitions a follower reads and where it stands in each, also from one consumer to the
- * next. Used by the follower's thread only.
+ * Tracks the partitions that an {@link EventFollower} reads and the next offset in each, also when
+ * its Kafka consumer is replaced. Used only by the follower's thread.
  */
 final class PartitionPositions {
 
@@ -30,11 +30,12 @@ final class PartitionPositions {
     }
 
     /**
-     * Gives a consumer all partitions, each where the one before it stood; the first one begins at
-     * their ends. A partition that appears later is read from its beginning.
+     * Assigns all partitions to a consumer, at the offsets that the previous consumer reached. The
+     * first consumer starts at the end of each partition. A partition that appears later is read
+     * from its beginning.
      *
-     * @throws UnknownTopicOrPartitionException when a topic is not there yet
-     * @throws org.apache.kafka.common.errors.TimeoutException when no broker answers
+     * @throws UnknownTopicOrPartitionException if a topic does not exist yet
+     * @throws org.apache.kafka.common.errors.TimeoutException if no broker responds
      */
     void assign(Consumer<?, ?> consumer) {
         Set<TopicPartition> partitions = find(consumer);
@@ -47,12 +48,12 @@ final class PartitionPositions {
         lookedAt = System.nanoTime();
     }
 
-    /** A record was read. */
+    /** Advances the partition's offset past a record that has been read. */
     void passed(ConsumerRecord<?, ?> record) {
         next.put(new TopicPartition(record.topic(), record.partition()), record.offset() + 1);
     }
 
-    /** Looks now and then whether there are new partitions. */
+    /** Checks for new partitions, at most every ten seconds, and assigns them to the consumer. */
     void update(Consumer<?, ?> consumer) {
         if (System.nanoTime() - lookedAt > LOOK_EVERY.toNanos()) {
             lookedAt = System.nanoTime();

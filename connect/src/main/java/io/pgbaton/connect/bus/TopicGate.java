@@ -12,28 +12,31 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows to which topics a producer may send. A producer that so much as asks for a missing topic
- * makes most brokers create it, with their default retention. Used by the publisher's thread only.
+ * Tracks the topics to which the producer may send. Most brokers create a missing topic, with their
+ * default retention, as soon as a producer requests its metadata. Used only by the publisher's
+ * thread.
  */
 final class TopicGate {
 
     private static final Logger LOG = Logger.getLogger(TopicGate.class);
 
-    /** Between two checks, while a topic is refused or sending fails. */
+    /** The interval between topic checks while Kafka rejects a topic or sending fails. */
     static final Duration RECHECK = Duration.ofSeconds(10);
 
     private final Supplier<Topics.State> topics;
     private final Outbox outbox;
     private final LongSupplier nanos;
 
-    /** Null until Kafka has answered for the first time. */
+    /** The topics that Kafka rejects, each with the reason; null until Kafka first responds. */
     private @Nullable Map<Topic, String> refused;
 
     private long checkedAt;
 
     /**
-     * @param topics creates the missing ones
-     * @param outbox holds back the events of refused topics
+     * Creates a gate that allows no topic until the first successful check.
+     *
+     * @param topics creates the missing topics and returns the state of all topics
+     * @param outbox the queue that holds back the events of rejected topics
      * @param nanos a monotonic clock
      */
     TopicGate(Supplier<Topics.State> topics, Outbox outbox, LongSupplier nanos) {
@@ -43,10 +46,10 @@ final class TopicGate {
     }
 
     /**
-     * Checks the topics if that is due; may block for some seconds.
+     * Checks the topics if a check is due. May block for several seconds.
      *
-     * @param failing whether sending fails, perhaps because a topic was deleted
-     * @return why nothing may be sent yet; empty once Kafka has answered
+     * @param failing whether sending currently fails, possibly because a topic was deleted
+     * @return the reason why nothing may be sent yet, or empty once Kafka has responded
      */
     Optional<String> check(boolean failing) {
         if (refused != null
@@ -67,7 +70,7 @@ final class TopicGate {
         return Optional.empty();
     }
 
-    /** The topics that are known to exist. */
+    /** Returns the topics that are known to exist. */
     List<Topic> usable() {
         Map<Topic, String> known = refused;
         return Arrays.stream(Topic.values())

@@ -9,12 +9,14 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.TopicConfig;
 
-/** How long each topic keeps its events. */
+/** Defines the retention settings of each Kafka topic. */
 final class TopicRetention {
 
     private static final Duration EVENTS = Duration.ofDays(30);
 
-    /** A topic that has one of these as its own setting was configured by an administrator. */
+    /**
+     * The settings that, if set on the topic itself, show that an administrator has configured it.
+     */
     private static final List<String> DELIBERATE =
             List.of(
                     TopicConfig.CLEANUP_POLICY_CONFIG,
@@ -38,9 +40,10 @@ final class TopicRetention {
     }
 
     /**
-     * Whether an existing topic has only the broker's defaults, as after an automatic creation, and
-     * is to get {@link #settings}. A default that keeps events for longer stays, except for
-     * observations: a consumer may rely on that history.
+     * Returns whether an existing topic should get {@link #settings} because it has only the
+     * broker's defaults, as after automatic creation. A default retention of more than 30 days is
+     * kept, because a consumer may rely on that history. The observations topic is changed even
+     * then.
      */
     static boolean needsSetting(Topic topic, Config current) {
         boolean deliberate =
@@ -59,7 +62,10 @@ final class TopicRetention {
         return topic == Topic.OBSERVATIONS || (millis >= 0 && millis <= EVENTS.toMillis());
     }
 
-    /** Whole segments are deleted, the newest never: it has to be closed in time. */
+    /**
+     * Returns the settings for time-based retention. Kafka deletes only whole segments, and never
+     * the newest one, so segments must be closed in time.
+     */
     private static Map<String, String> kept(Duration retention, Duration segment) {
         return Map.of(
                 TopicConfig.CLEANUP_POLICY_CONFIG,

@@ -35,8 +35,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jboss.logging.Logger;
 
 /**
- * Creates the topics that are missing, each with one partition and the broker's default replication
- * factor, and sets the retention of those that the broker has created by itself. Thread-safe.
+ * Creates the missing Kafka topics, each with one partition and the broker's default replication
+ * factor, and sets the retention of topics that the broker created automatically. Thread-safe.
  */
 public final class Topics {
 
@@ -49,21 +49,24 @@ public final class Topics {
         this.brokers = brokers;
     }
 
-    /** What a check of the topics has found. */
+    /** The result of checking the topics. */
     public sealed interface State {
 
-        /** Kafka did not answer, or did not accept the login. */
+        /** Kafka did not respond, or rejected the login. */
         record Unreachable(String reason) implements State {}
 
         /**
-         * Kafka has answered for each topic.
+         * Kafka has responded for every topic.
          *
          * @param refused the topics that cannot be used, each with the reason; all others exist
          */
         record Checked(Map<Topic, String> refused) implements State {}
     }
 
-    /** Creates and configures what is missing; each request has a timeout of a few seconds. */
+    /**
+     * Creates missing topics and sets missing retention settings. Each request has a timeout of a
+     * few seconds.
+     */
     public State ensure() {
         try {
             Admin admin = Admin.create(KafkaSettings.admin(brokers));
@@ -111,7 +114,10 @@ public final class Topics {
         }
     }
 
-    /** Throws what is no answer about one topic, but a failure of the connection. */
+    /**
+     * Returns the reason why Kafka rejected a topic. Rethrows the exception if the connection or
+     * the login failed, which is not specific to one topic.
+     */
     private static String refusal(ApiException e) {
         if (e instanceof RetriableException || e instanceof AuthenticationException) {
             throw e;
@@ -136,7 +142,10 @@ public final class Topics {
         }
     }
 
-    /** A topic whose retention cannot be checked or set still takes events. */
+    /**
+     * Sets the retention of an existing topic if necessary. A failure is only logged, because the
+     * topic still accepts events.
+     */
     private void configure(Admin admin, Topic topic, KafkaFuture<Config> current) {
         try {
             if (TopicRetention.needsSetting(topic, get(current))) {
@@ -159,7 +168,10 @@ public final class Topics {
         get(admin.incrementalAlterConfigs(Map.of(resource(topic), changes)).all());
     }
 
-    /** Hosted Kafka services have a minimum for {@code segment.ms}; then it is left to them. */
+    /**
+     * Runs a request with the topic's settings, and retries without {@code segment.ms} if Kafka
+     * rejects them. Hosted Kafka services enforce a minimum for that setting.
+     */
     void apply(Topic topic, Consumer<Map<String, String>> request) {
         Map<String, String> settings = new HashMap<>(TopicRetention.settings(topic));
         try {
@@ -184,7 +196,10 @@ public final class Topics {
         return new ConfigResource(ConfigResource.Type.TOPIC, topic.kafkaName());
     }
 
-    /** The client completes each future within its {@code default.api.timeout.ms}. */
+    /**
+     * Waits for a result without a timeout, because the Kafka client completes each future within
+     * its {@code default.api.timeout.ms}.
+     */
     private static <T> T get(KafkaFuture<T> future) {
         try {
             return future.get();

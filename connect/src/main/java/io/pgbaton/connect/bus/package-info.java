@@ -1,6 +1,7 @@
 /**
- * Events over Kafka: a publisher that never blocks its caller, a follower that belongs to no group,
- * the topics. Kafka is the news, not the truth: nothing here may hold up a decision.
+ * Sends and receives events through Kafka: a publisher that never blocks its caller, a consumer
+ * that joins no group, and topic creation. Events only report decisions and are not the source of
+ * truth, so nothing in this package may delay a decision.
  */
 @NullMarked
 package io.pgbaton.connect.bus;

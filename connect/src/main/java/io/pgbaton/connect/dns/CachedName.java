@@ -18,17 +18,20 @@ import org.jspecify.annotations.Nullable;
  * waits again: its answer is used until a later lookup succeeds. Thread-safe.
  */
 final class CachedName {
-    /** A name that is in use is looked up this often, so that a new address is noticed soon. */
+    /** The lookup interval for a name that is in use, short enough to notice a new address soon. */
     static final Duration REFRESH_IN_USE = Duration.ofSeconds(5);
 
     static final Duration REFRESH_IDLE = Duration.ofSeconds(30);
 
-    /** After this time a lookup counts as unanswered, and the fallback is used. */
+    /**
+     * The time after which a DNS lookup counts as unanswered and the fallback addresses are used.
+     */
     static final Duration PATIENCE = Duration.ofMillis(500);
 
     /**
-     * The system resolver waits 5 s for a lost packet. A parallel lookup has another source port,
-     * and may reach another DNS server behind the same address.
+     * The maximum number of concurrent lookups of one name. The system resolver waits 5 s for a
+     * lost packet. A parallel lookup has another source port, and may reach another DNS server
+     * behind the same address.
      */
     private static final int MAX_PARALLEL = 4;
 
@@ -55,7 +58,9 @@ final class CachedName {
     private long lastEnd;
 
     /**
-     * @param executor runs each lookup on a thread of its own
+     * Creates an empty cache entry for a host name.
+     *
+     * @param executor runs each lookup on its own thread
      * @param nanos a monotonic clock
      */
     CachedName(String name, Lookup lookup, Executor executor, LongSupplier nanos) {
@@ -91,7 +96,7 @@ final class CachedName {
         fallback = List.copyOf(addresses);
     }
 
-    /** Reports the current addresses, and each later change. */
+    /** Registers a listener that receives the current addresses and each later change. */
     synchronized void onChange(Consumer<List<InetAddress>> listener) {
         onChange = listener;
         List<InetAddress> current = resolved;
@@ -200,7 +205,10 @@ final class CachedName {
         return unanswered ? fallback : List.of();
     }
 
-    /** Java passes on only the text of getaddrinfo's EAI_NONAME, as glibc and musl word it. */
+    /**
+     * Returns whether DNS reported that the name does not exist. Java exposes getaddrinfo's
+     * EAI_NONAME only as text, so this matches the messages of glibc and musl.
+     */
     private static boolean doesNotExist(UnknownHostException failure) {
         String message = String.valueOf(failure.getMessage());
         return message.endsWith("not known") || message.endsWith("does not resolve");
@@ -218,7 +226,10 @@ final class CachedName {
         return addresses.stream().map(InetAddress::getHostAddress).toList();
     }
 
-    /** Not a static field: logging resolves this host's name while it initializes. */
+    /**
+     * Returns the logger. A static field cannot be used, because the logging system resolves this
+     * host's name while it initializes.
+     */
     private static Logger log() {
         return Logger.getLogger(CachedName.class);
     }

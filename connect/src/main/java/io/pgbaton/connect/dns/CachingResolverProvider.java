@@ -35,7 +35,9 @@ public final class CachingResolverProvider extends InetAddressResolverProvider {
         return new Resolver(configuration.builtinResolver());
     }
 
-    /** Resolves a name as the operating system does, without any cache. May block for long. */
+    /**
+     * Resolves a name as the operating system does, without any cache. May block for a long time.
+     */
     static List<InetAddress> systemLookup(String name) throws UnknownHostException {
         if (builtIn == null) {
             installProvider();
@@ -44,14 +46,17 @@ public final class CachingResolverProvider extends InetAddressResolverProvider {
         return lookup == null ? List.of(InetAddress.getAllByName(name)) : lookup.addresses(name);
     }
 
-    /** The JDK loads the provider at the first lookup, from that thread's class loader. */
+    /**
+     * Makes the JDK load this provider. The JDK does so at the first lookup, using the calling
+     * thread's context class loader.
+     */
     private static void installProvider() {
         Thread.currentThread()
                 .setContextClassLoader(CachingResolverProvider.class.getClassLoader());
         try {
             InetAddress.getAllByName("localhost");
         } catch (UnknownHostException e) {
-            // The lookup has installed the provider all the same.
+            // Even a failed lookup installs the provider.
         }
     }
 

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterHosts {
     private ClusterHosts() {}
 
-    /** Returns a listener that keeps the hosts of each view, and then passes the view on. */
+    /**
+     * Returns a listener that caches the host names of each cluster view for DNS outages, and then
+     * passes the view to {@code listener}.
+     */
     public static Consumer<ClusterView> keptBefore(Consumer<ClusterView> listener) {
         return view -> {
             ClusterSpec spec = view.spec();
@@ -23,8 +26,8 @@ public final class ClusterHosts {
     }
 
     /**
-     * Keeps the hosts of all nodes and pools. A node's fallback is the address at which its server
-     * was identified.
+     * Caches the host names of all nodes and pools for DNS outages. A node's fallback is the
+     * address at which its server was identified.
      */
     public static void keep(ClusterSpec spec, @Nullable KnownServers servers) {
         HostResolver resolver = HostResolver.shared();

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 record SavedAddresses(@Nullable Path directory) {
     private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*");
 
-    /** Uses systemd's {@code CacheDirectory}, or else the XDG cache directory. */
+    /**
+     * Returns an instance that stores its files in systemd's {@code CacheDirectory}, or else in the
+     * XDG cache directory.
+     */
     static SavedAddresses inCacheDirectory(Map<String, String> environment) {
         return new SavedAddresses(
                 path(environment, "CACHE_DIRECTORY", "dns")
@@ -52,7 +55,7 @@ record SavedAddresses(@Nullable Path directory) {
     }
 
     /**
-     * Parses numeric addresses, and skips other lines. Each result carries the name, which TLS
+     * Parses numeric addresses, and skips other lines. Each result carries the host name, which TLS
      * verifies.
      */
     static List<InetAddress> parse(String name, List<String> lines) {
@@ -88,7 +91,10 @@ record SavedAddresses(@Nullable Path directory) {
         }
     }
 
-    /** Not a static field: logging resolves this host's name while it initializes. */
+    /**
+     * Returns the logger. A static field cannot be used, because the logging system resolves this
+     * host's name while it initializes.
+     */
     private static Logger log() {
         return Logger.getLogger(SavedAddresses.class);
     }

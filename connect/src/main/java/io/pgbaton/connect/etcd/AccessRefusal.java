@@ -7,14 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells apart that a connection, a login or a request is not let in from that nobody answers, in
- * words for whoever set them up.
+ * Distinguishes a rejected etcd connection, login or request from an unreachable etcd, and
+ * describes the rejection for the administrator.
  */
 final class AccessRefusal {
 
     private AccessRefusal() {}
 
-    /** What is wrong; null where it is no refusal. */
+    /**
+     * Returns a description of the TLS, login or permission problem, or null if the status has
+     * another cause.
+     */
     static @Nullable String words(Status status) {
         String flaw = CertificateFlaw.words(status.getCause());
         if (flaw != null) {

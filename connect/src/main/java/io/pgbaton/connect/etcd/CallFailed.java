@@ -5,11 +5,11 @@ import io.pgbaton.cluster.store.StoreRefuses;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import org.jspecify.annotations.Nullable;
 
-/** One call to one member did not succeed. */
+/** Thrown when a single call to one etcd member fails. */
 final class CallFailed extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** What etcd's own words begin with. */
+    /** The prefix of the error messages that the etcd server generates. */
     static final String SERVER = "etcdserver: ";
 
     private static final String BUSY = "too many requests";
@@ -19,7 +19,9 @@ final class CallFailed extends RuntimeException {
     private final boolean sent;
 
     /**
-     * @param sent whether any of it may have left this host
+     * Creates an exception for a failed call to the named member.
+     *
+     * @param sent whether any part of the request may have left this host
      */
     CallFailed(String member, Status status, boolean sent) {
         super(member + ": " + text(status), status.getCause());
@@ -28,20 +30,24 @@ final class CallFailed extends RuntimeException {
         this.sent = sent;
     }
 
-    /** What callers of the store are told when this failure is the last word. */
+    /**
+     * Returns the exception to throw to callers when no more attempts will be made: {@link
+     * StoreRefuses} if the last failure was an access problem, and otherwise {@link
+     * StoreUnavailable}.
+     */
     static StoreUnavailable unavailable(String what, @Nullable CallFailed last) {
         String refusal = last == null ? null : last.refusal();
         return refusal == null ? new StoreUnavailable(what, last) : new StoreRefuses(refusal, last);
     }
 
-    /** What etcd said, without gRPC's decoration where there is any. */
+    /** Returns the status code and etcd's error message, without the details that gRPC adds. */
     String reason() {
         return text(status);
     }
 
     /**
-     * That a certificate, a login or a permission is not good, and which; null when it is something
-     * else, and time may heal it.
+     * Returns a description of the certificate, login or permission problem, or null if the failure
+     * has another cause and may be temporary.
      */
     @Nullable String refusal() {
         String words = AccessRefusal.words(status);
@@ -49,8 +55,9 @@ final class CallFailed extends RuntimeException {
     }
 
     /**
-     * Whether the request surely changed nothing: it was never sent, or etcd refused it before it
-     * was proposed (etcd's server/etcdserver/api/v3rpc/interceptor.go and rpctypes/error.go).
+     * Returns whether the request certainly changed nothing: it was never sent, or etcd rejected it
+     * before proposing it to Raft (see etcd's server/etcdserver/api/v3rpc/interceptor.go and
+     * rpctypes/error.go).
      */
     boolean surelyNotApplied() {
         return !sent
@@ -61,7 +68,9 @@ final class CallFailed extends RuntimeException {
                 || definite();
     }
 
-    /** Whether trying again cannot help: etcd understood the request and will not have it. */
+    /**
+     * Returns whether a retry cannot succeed, because etcd understood the request and rejected it.
+     */
     boolean definite() {
         return switch (status.getCode()) {
             case INVALID_ARGUMENT,
@@ -77,30 +86,36 @@ final class CallFailed extends RuntimeException {
         };
     }
 
-    /** Whether it was etcd that answered, rather than the connection that failed. */
+    /** Returns whether the error came from etcd itself, rather than from a failed connection. */
     boolean answered() {
         String description = status.getDescription();
         return description != null && description.startsWith("etcdserver:");
     }
 
-    /** Whether the login is no longer valid, and a new one helps. */
+    /**
+     * Returns whether the authentication token is no longer valid, so that logging in again will
+     * help.
+     */
     boolean tokenForgotten() {
         return tokenForgotten(status.getDescription());
     }
 
-    /** Whether etcd's words say that a new login helps; a watch is told so in its stream. */
+    /**
+     * Returns whether an etcd error message means that the client must log in again. A watch
+     * receives such a message in its response stream.
+     */
     static boolean tokenForgotten(@Nullable String said) {
         return said != null
                 && (said.endsWith(SERVER + "invalid auth token")
                         || said.endsWith(SERVER + "revision of auth store is old"));
     }
 
-    /** Whether the lease that was named does not exist. */
+    /** Returns whether the lease named in the request does not exist. */
     boolean leaseNotFound() {
         return said("requested lease not found");
     }
 
-    /** Whether a lease of that id exists already. */
+    /** Returns whether a lease with the requested ID already exists. */
     boolean leaseExists() {
         return said("lease already exists");
     }

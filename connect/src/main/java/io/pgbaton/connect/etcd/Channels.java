@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedKeyManager;
 
-/** Opens a gRPC channel to one member. */
+/** Opens a gRPC channel to one etcd member. */
 final class Channels {
 
     private static final int MAX_MESSAGE = 64 << 20;
@@ -24,9 +24,9 @@ final class Channels {
     private Channels() {}
 
     /**
-     * A channel that carries "hasleader" with each call: a member that knows of no leader then
-     * answers so at once, and ends its watches, instead of letting them hang (etcd's
-     * api/v3rpc/rpctypes/md.go). Callbacks run on Netty's threads: they must not block.
+     * Opens a channel that sends the "hasleader" header with each call. A member without a leader
+     * then fails calls immediately and ends its watches, instead of letting them hang (see etcd's
+     * api/v3rpc/rpctypes/md.go). Callbacks run on Netty's threads and must not block.
      */
     static ManagedChannel open(Endpoint endpoint, TlsFiles tls, EtcdTimings timings) {
         NettyChannelBuilder builder =
@@ -56,7 +56,10 @@ final class Channels {
         }
     }
 
-    /** An address goes without a name resolver. */
+    /**
+     * Returns a channel builder for the endpoint. A numeric address is used directly, without a
+     * name resolver.
+     */
     private static NettyChannelBuilder builder(Endpoint endpoint) {
         if (!endpoint.literal()) {
             return NettyChannelBuilder.forTarget(HostNames.target(endpoint));

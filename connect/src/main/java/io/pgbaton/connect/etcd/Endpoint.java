@@ -3,18 +3,18 @@ package io.pgbaton.connect.etcd;
 import io.pgbaton.cluster.access.ServerAddress;
 
 /**
- * Where a member listens for clients.
+ * The address at which an etcd member listens for clients.
  *
- * @param host name or address, IPv6 without brackets
+ * @param host the host name or IP address; an IPv6 address has no brackets
  */
 record Endpoint(String host, int port, boolean tls) {
 
     private static final int DEFAULT_PORT = 2379;
 
     /**
-     * Reads {@code host}, {@code host:port} or {@code http(s)://host:port}.
+     * Parses {@code host}, {@code host:port} or {@code http(s)://host:port}.
      *
-     * @throws IllegalArgumentException when it is none of these
+     * @throws IllegalArgumentException if the text has none of these forms
      */
     static Endpoint parse(String text) {
         try {
@@ -28,7 +28,7 @@ record Endpoint(String host, int port, boolean tls) {
         }
     }
 
-    /** Whether the host is an address, so that nothing has to be resolved. */
+    /** Returns whether the host is a numeric address, which needs no DNS lookup. */
     boolean literal() {
         return ServerAddress.literal(host);
     }

@@ -27,9 +27,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the members say of themselves (Maintenance.Status). Alarms stand there as text, such as
- * {@code memberID:10276657743932975437 alarm:NOSPACE}, and each member knows those of all (etcd's
- * server/etcdserver/api/v3rpc/maintenance.go).
+ * Collects the status that each etcd member reports through Maintenance.Status. Alarms appear there
+ * as text, such as {@code memberID:10276657743932975437 alarm:NOSPACE}, and each member reports the
+ * alarms of all members (see etcd's server/etcdserver/api/v3rpc/maintenance.go).
  */
 final class EtcdConditions implements AutoCloseable {
 
@@ -38,19 +38,28 @@ final class EtcdConditions implements AutoCloseable {
     private static final String CORRUPT = "CORRUPT";
     private static final Pattern ALARM = Pattern.compile("memberID:(\\d+) alarm:(\\w+)");
 
-    /** Fields that the library does not know ({@code StatusResponse} in etcd's rpc.proto). */
+    /**
+     * The numbers of fields that the client library does not know ({@code StatusResponse} in etcd's
+     * rpc.proto).
+     */
     private static final int ERRORS_FIELD = 8;
 
     private static final int LEARNER_FIELD = 10;
 
-    /** {@code dbSizeQuota}, which etcd 3.6 and later have. */
+    /** The field number of {@code dbSizeQuota}, which exists in etcd 3.6 and later. */
     private static final int QUOTA_FIELD = 12;
 
-    /** Earlier ones say it among their metrics only. */
+    /**
+     * Matches the storage quota in etcd's metrics, the only place where versions before 3.6 report
+     * it.
+     */
     private static final Pattern QUOTA_METRIC =
             Pattern.compile("(?m)^etcd_server_quota_backend_bytes (\\S+)$");
 
-    /** It changes when the member is started anew. */
+    /**
+     * The time for which a member's storage quota is cached. The quota changes only when the member
+     * restarts.
+     */
     private static final Duration QUOTA_HOLDS = Duration.ofMinutes(1);
 
     private static final Duration HOLDS = Duration.ofSeconds(3);
@@ -64,7 +73,9 @@ final class EtcdConditions implements AutoCloseable {
     private @Nullable Known known;
 
     /**
-     * @param at nanoseconds of the monotonic clock
+     * A member's cached storage quota.
+     *
+     * @param at the time at which it was requested, in nanoseconds of the monotonic clock
      */
     private record Quota(long bytes, long at) {}
 
@@ -76,7 +87,10 @@ final class EtcdConditions implements AutoCloseable {
         this.timings = timings;
     }
 
-    /** Those that answer. Many may look: they are asked once for all of them. */
+    /**
+     * Returns the status of the members that respond, and the alarms of those that do not. The
+     * result is cached briefly, so that many callers share one round of requests.
+     */
     synchronized List<StoreMember> now() {
         Known last = known;
         long now = System.nanoTime();
@@ -112,7 +126,8 @@ final class EtcdConditions implements AutoCloseable {
     }
 
     /**
-     * What is left of the alarms: of members that do not answer, by their ids as etcdctl has them.
+     * Returns an entry for each remaining alarm. These alarms belong to members that did not
+     * respond, which are named by their hexadecimal ID, as in etcdctl.
      */
     private static List<StoreMember> silent(Set<String> alarms) {
         return alarms.stream()
@@ -140,7 +155,10 @@ final class EtcdConditions implements AutoCloseable {
                 alarms.remove(id + " " + CORRUPT));
     }
 
-    /** "10276657743932975437 NOSPACE". */
+    /**
+     * Returns the alarms in a status response, each as member ID and type, such as
+     * "10276657743932975437 NOSPACE".
+     */
     static Set<String> alarms(StatusResponse status) {
         Set<String> alarms = new HashSet<>();
         for (ByteString error :
@@ -153,7 +171,9 @@ final class EtcdConditions implements AutoCloseable {
         return alarms;
     }
 
-    /** 0 where it is not there, as in protocol buffers. */
+    /**
+     * Returns the value of a numeric field, or 0 if it is absent, as is usual in Protocol Buffers.
+     */
     private static long number(StatusResponse status, int field) {
         List<Long> values = status.getUnknownFields().getField(field).getVarintList();
         return values.isEmpty() ? 0 : values.getLast();
@@ -174,7 +194,10 @@ final class EtcdConditions implements AutoCloseable {
         return said.bytes();
     }
 
-    /** Nobody waits for it: the next look has it. */
+    /**
+     * Fetches a member's storage quota from its metrics in the background. The next status check
+     * uses the result.
+     */
     private void measure(Endpoint endpoint, String name, long now) {
         ServerAddress metrics =
                 ServerAddress.http(
@@ -191,7 +214,7 @@ final class EtcdConditions implements AutoCloseable {
                         });
     }
 
-    /** Of etcd's metrics; 0 where they do not have it. */
+    /** Returns the storage quota found in the text of etcd's metrics, or 0 if it is absent. */
     static long quota(String metrics) {
         Matcher found = QUOTA_METRIC.matcher(metrics);
         return found.find() ? (long) Double.parseDouble(found.group(1)) : 0;

@@ -12,9 +12,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the members something small, so that their state is known before it is needed, and that one
- * which came back is used again: the one that is asked first, and those that fail, each time; the
- * others now and then.
+ * Probes the etcd members with a small read, so that their state is known before a request needs it
+ * and a recovered member is used again. The preferred member and failing members are probed in
+ * every round, the others less often.
  */
 final class EtcdHealth implements AutoCloseable {
 
@@ -25,10 +25,13 @@ final class EtcdHealth implements AutoCloseable {
                     .setKeysOnly(true)
                     .build();
 
-    /** A process that starts has its first answers later than one that runs. */
+    /**
+     * The time after startup during which a missing quorum is not logged, because a starting
+     * process gets its first responses more slowly.
+     */
     private static final Duration START = Duration.ofSeconds(2);
 
-    /** One look of so many goes to all members. */
+    /** The number of probe rounds per round that includes all members. */
     private static final int ALL = 5;
 
     private final EtcdMembers members;
@@ -49,7 +52,10 @@ final class EtcdHealth implements AutoCloseable {
         Thread.ofVirtual().name("etcd-health").start(this::run);
     }
 
-    /** A linearizable read or a transaction was answered just now. */
+    /**
+     * Records that etcd has just completed a linearizable read or a transaction, which proves that
+     * it has a quorum.
+     */
     void answered() {
         answeredAt = System.nanoTime();
     }
@@ -95,7 +101,10 @@ final class EtcdHealth implements AutoCloseable {
         return member.probe(KVGrpc.getRangeMethod(), PROBE).thenAccept(answer -> answered());
     }
 
-    /** One that has just failed says nothing of the quorum: those that seem well are asked. */
+    /**
+     * Probes the other healthy members after a probe has failed, because one member's failure does
+     * not show whether the quorum is lost.
+     */
     private void ended(EtcdMember asked, @Nullable Throwable failure) {
         if (failure != null) {
             members.all().stream()
@@ -104,7 +113,7 @@ final class EtcdHealth implements AutoCloseable {
         }
     }
 
-    /** Certificates, logins and permissions that are not good. */
+    /** Returns the members' current certificate, login and permission errors. */
     private List<String> refusals() {
         return members.all().stream().map(EtcdMember::refusal).filter(Objects::nonNull).toList();
     }

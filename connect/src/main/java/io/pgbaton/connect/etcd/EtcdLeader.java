@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Moves etcd's leadership between its members (Maintenance.MoveLeader, which only the leader itself
- * serves: etcd's api/etcdserverpb/rpc.proto).
+ * Transfers etcd's leadership to another member. It uses Maintenance.MoveLeader, which only the
+ * current leader accepts (see etcd's api/etcdserverpb/rpc.proto).
  */
 final class EtcdLeader {
 
@@ -35,7 +35,10 @@ final class EtcdLeader {
         this.members = members;
     }
 
-    /** The host of the endpoint whose member leads; empty when none that answers does. */
+    /**
+     * Returns the host of the etcd leader's endpoint, or empty if none of the responding members is
+     * the leader.
+     */
     Optional<String> host() {
         return leading(standings()).map(leader -> leader.channel.endpoint().host());
     }
@@ -100,7 +103,7 @@ final class EtcdLeader {
         return standings;
     }
 
-    /** The member that says of itself that it leads, in the newest term. */
+    /** Returns the member that reports itself as the leader in the highest Raft term. */
     private static Optional<Standing> leading(List<Standing> standings) {
         return standings.stream()
                 .filter(standing -> standing.status.getLeader() == standing.id())
@@ -120,7 +123,7 @@ final class EtcdLeader {
                 .collect(Collectors.toMap(Member::getID, Function.identity()));
     }
 
-    /** A member that answered, with what it said of itself. */
+    /** An etcd member that responded, with the status that it reported. */
     private record Standing(EtcdMember channel, StatusResponse status) {
 
         long id() {

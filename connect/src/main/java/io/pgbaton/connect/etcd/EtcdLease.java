@@ -15,9 +15,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jboss.logging.Logger;
 
 /**
- * A lease with a renewal each sixth of its time, each third of a long one. It ends by the holder's
- * own monotonic clock, {@code ttl} after the sending of the last renewal that was answered; once
- * ended it never comes back.
+ * An etcd lease that is renewed six times per TTL, or three times if the TTL is long. The lease
+ * expires by the holder's own monotonic clock, {@code ttl} after the last acknowledged renewal was
+ * sent. An expired lease never becomes valid again.
  */
 final class EtcdLease implements Lease {
 
@@ -25,7 +25,10 @@ final class EtcdLease implements Lease {
     private static final Duration REVOKE_BUDGET = Duration.ofMillis(300);
     private static final int RENEWALS_PER_TTL = 6;
 
-    /** Such a lease has time enough for more tries after one that failed. */
+    /**
+     * The TTL from which a lease is renewed less often, because enough time remains to retry a
+     * failed renewal.
+     */
     private static final Duration LONG = Duration.ofSeconds(5);
 
     private static final int RENEWALS_OF_A_LONG_ONE = 3;
@@ -56,10 +59,10 @@ final class EtcdLease implements Lease {
     }
 
     /**
-     * Grants a lease of an id of our own choice, so that a grant whose answer was lost is found
-     * again instead of doubled.
+     * Requests a lease with an ID that the client chooses, so that a retry after a lost response
+     * finds the same lease instead of creating a second one.
      *
-     * @throws StoreUnavailable when no quorum answers within the budget
+     * @throws StoreUnavailable if no quorum responds within the time budget
      */
     static EtcdLease grant(EtcdMembers members, Duration ttl, Duration budget) {
         if (ttl.getSeconds() < 1 || ttl.getNano() != 0) {

@@ -20,19 +20,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in to one member when a call first needs it, and has each call carry the token that it gave.
- * etcd forgets tokens (after 5 minutes without a call, when the member restarts, when a password
- * changes): whoever hears that has it log in anew with {@link #renew}.
+ * Logs in to one etcd member when a call first requires it, and attaches the resulting token to
+ * each call. etcd invalidates a token after 5 minutes without a call, when the member restarts, and
+ * when a password changes. A caller whose token is rejected calls {@link #renew} to trigger a new
+ * login.
  */
 final class EtcdLogin extends CallCredentials {
 
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** Checking a password takes etcd a tenth of a second of a processor, or more. */
+    /** The login timeout. etcd needs 0.1 s of CPU time or more to check a password. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    /** So long a refused password is not tried again. */
+    /** The delay before a rejected password is tried again. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final EtcdUser user;
@@ -58,8 +59,10 @@ final class EtcdLogin extends CallCredentials {
     }
 
     /**
-     * A call that was started at this time of the monotonic clock was told that its token is not
-     * valid.
+     * Discards the token after etcd has rejected it in a call, so that the next call logs in again.
+     * Does nothing if the latest login is still running or began after that call.
+     *
+     * @param callStartedAt the start time of the rejected call, on the monotonic clock
      */
     synchronized void renew(long callStartedAt) {
         if (login != null && login.isDone() && callStartedAt - startedAt > 0) {
@@ -115,7 +118,10 @@ final class EtcdLogin extends CallCredentials {
         }
     }
 
-    /** A refused password is told as such; gRPC would make an internal error of etcd's code. */
+    /**
+     * Returns the gRPC status of a failed login. A rejected password is mapped to UNAUTHENTICATED,
+     * because gRPC would turn etcd's status code into an internal error.
+     */
     private static Status status(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null

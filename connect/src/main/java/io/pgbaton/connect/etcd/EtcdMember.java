@@ -17,11 +17,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member of etcd: its channel, and how its calls went lately. Thread-safe; nothing here blocks.
+ * The client for one etcd member: holds its gRPC channel and tracks the results of recent calls.
+ * Thread-safe; no method blocks.
  */
 final class EtcdMember {
 
-    /** How long a probe of a failing member waits. A slower member counts as unavailable. */
+    /** The timeout for a probe of a failing member. A slower member counts as unavailable. */
     private static final Duration SLOWEST_ANSWER = Duration.ofSeconds(5);
 
     private final Endpoint endpoint;
@@ -48,9 +49,9 @@ final class EtcdMember {
     }
 
     /**
-     * Sends one unary request, with the deadline of one attempt.
+     * Sends one unary request, with the deadline of a single attempt.
      *
-     * @return completes with the answer or with {@link CallFailed}
+     * @return a future that completes with the response or fails with {@link CallFailed}
      */
     <Q, A> CompletableFuture<A> call(MethodDescriptor<Q, A> method, Q request) {
         Answer<A> answer = new Answer<>();
@@ -60,8 +61,9 @@ final class EtcdMember {
     }
 
     /**
-     * Sends a read that a quorum answers: how long it takes says how long the others may. After a
-     * failure it waits much longer, to find out whether the member is only slow.
+     * Sends a linearizable read and records its latency, from which the deadlines of other calls
+     * are derived. If the member is failing, the probe waits much longer, to find out whether the
+     * member is merely slow.
      */
     <Q, A> CompletableFuture<A> probe(MethodDescriptor<Q, A> method, Q request) {
         Answer<A> answer = new Answer<>();
@@ -78,7 +80,7 @@ final class EtcdMember {
                 });
     }
 
-    /** Renews a lease once; the answer's TTL is zero when the lease is gone. */
+    /** Renews a lease once. The TTL in the response is zero if the lease no longer exists. */
     CompletableFuture<LeaseKeepAliveResponse> keepAliveOnce(long lease) {
         Answer<LeaseKeepAliveResponse> answer = new Answer<>();
         StreamObserver<LeaseKeepAliveRequest> requests =
@@ -92,12 +94,17 @@ final class EtcdMember {
         return answer.future;
     }
 
-    /** Streams without a deadline: watches only. */
+    /** Returns a stub whose streams have no deadline. Use it only for watches. */
     WatchGrpc.WatchStub watches() {
         return WatchGrpc.newStub(channel).withCallCredentials(login);
     }
 
-    /** A watch that was asked for at this time of the monotonic clock was not let in. */
+    /**
+     * Handles a watch that etcd has canceled: triggers a new login if the authentication token was
+     * the cause.
+     *
+     * @param askedAt the time at which the watch was requested, on the monotonic clock
+     */
     void watchRefused(String reason, long askedAt) {
         if (login != null && CallFailed.tokenForgotten(reason)) {
             login.renew(askedAt);
@@ -105,48 +112,58 @@ final class EtcdMember {
     }
 
     /**
-     * The shortest time that an answer has taken, in nanoseconds; the greatest number before one.
+     * Returns the shortest response time measured so far in nanoseconds, or {@code Long.MAX_VALUE}
+     * before the first response.
      */
     long roundTrip() {
         return roundTrip;
     }
 
-    /** How long an answer may take: a fixed allowance, and twice the recent latency. */
+    /**
+     * Returns the timeout for one call: a fixed allowance plus twice the recent latency, or the
+     * whole request budget while the latency is unknown.
+     */
     Duration attempt() {
         return quorumLatency.known()
                 ? timings.attempt().plus(quorumLatency().multipliedBy(2))
                 : timings.budget();
     }
 
-    /** Returns how long recent answers have taken; zero while that is not known. */
+    /** Returns the latency of recent quorum reads, or zero while it is unknown. */
     Duration quorumLatency() {
         return quorumLatency.time();
     }
 
-    /** Why the newest call did not succeed; null when it did. */
+    /** Returns the failure of the latest call, or null if that call succeeded. */
     @Nullable CallFailed failure() {
         return failure;
     }
 
-    /** Why the newest call was not let in; null when it was, or did not get there. */
+    /**
+     * Returns the certificate, login or permission error of the latest call, or null if the call
+     * was accepted or did not reach the member.
+     */
     @Nullable String refusal() {
         return refusal;
     }
 
-    /** For how long no call has succeeded; zero while calls do. */
+    /** Returns how long calls to this member have been failing, or zero while they succeed. */
     Duration failingFor() {
         return failure == null ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - failingSince);
     }
 
-    /** Whether it answers at all, be it that it has no leader. */
+    /**
+     * Returns whether the member responds at all, even if only with an error such as "no leader".
+     */
     boolean reachable() {
         CallFailed last = failure;
         return last == null || last.answered();
     }
 
     /**
-     * Has a member that keeps failing connected to anew: gRPC's own backoff grows to two minutes,
-     * and a connection into a black hole stays for as long as TCP lets it.
+     * Forces a reconnect to a member that has been failing for at least {@code patience}. gRPC's
+     * own backoff grows to two minutes, and a connection whose packets are dropped stays open until
+     * TCP times out.
      */
     void reconnectIfFailing(Duration patience) {
         CallFailed last = failure;
@@ -193,7 +210,8 @@ final class EtcdMember {
         if (failed.definite()) {
             failure = null;
         } else if (askedAt - answeredCallAt >= 0) {
-            // A call that fails after a newer one has succeeded says nothing about the member.
+            // This failure counts only because no newer call has succeeded; otherwise it would be
+            // outdated.
             if (failure == null) {
                 failingSince = System.nanoTime();
             }
@@ -207,7 +225,7 @@ final class EtcdMember {
         return endpoint.toString();
     }
 
-    /** The first answer of a call, or why there is none. */
+    /** Completes a future with the first response to a call, or with the call's failure. */
     private final class Answer<A> implements StreamObserver<A> {
 
         private final CompletableFuture<A> future = new CompletableFuture<>();

@@ -22,12 +22,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All members of one etcd, and the order in which they are asked: the one that answered last first,
- * failing ones at the end.
+ * Sends requests to the members of one etcd cluster. The member that responded most recently is
+ * tried first, and failing members are tried last.
  */
 final class EtcdMembers {
 
-    /** A member is left alone for this part of the time that it has failed for. */
+    /**
+     * The divisor that turns the time for which a member has been failing into the delay before its
+     * next retry.
+     */
     private static final int PAUSE_PART = 20;
 
     private static final int LONGEST_PAUSE = 10;
@@ -46,22 +49,31 @@ final class EtcdMembers {
         return members;
     }
 
-    /** Has this one asked first from now on: the leader answers a commit without asking another. */
+    /**
+     * Makes a member the first one to be tried. The leader is preferred because it commits a
+     * transaction without forwarding it to another member.
+     */
     void prefer(EtcdMember member) {
         preferred = member;
     }
 
-    /** Returns how long a request may take in all; longer while etcd or this process is slow. */
+    /**
+     * Returns the total time allowed for a request, including retries. The time grows while etcd or
+     * this process is slow.
+     */
     Duration budget() {
         return timings.budget().plus(slack());
     }
 
-    /** Returns the extra time that the recent latency of the preferred member calls for. */
+    /** Returns the extra time to allow for the recent latency of the preferred member. */
     Duration slack() {
         return inOrder().getFirst().quorumLatency().multipliedBy(2);
     }
 
-    /** Those that answer first, of them those that answered fastest. */
+    /**
+     * Returns the members with the healthy ones first, each group sorted by its shortest round-trip
+     * time.
+     */
     List<EtcdMember> nearest() {
         return inOrder().stream()
                 .sorted(
@@ -70,7 +82,10 @@ final class EtcdMembers {
                 .toList();
     }
 
-    /** The preferred one first, then those that answer, then those that do not. */
+    /**
+     * Returns the members in the order in which to try them: the preferred one if it is healthy,
+     * then the other healthy ones, then the failing ones.
+     */
     List<EtcdMember> inOrder() {
         List<EtcdMember> order = new ArrayList<>(members.size());
         EtcdMember first = preferred;
@@ -81,11 +96,12 @@ final class EtcdMembers {
     }
 
     /**
-     * Asks something that may be asked twice: one member, after the hedge time (or its failure) the
-     * next as well, and so on until one answers.
+     * Sends an idempotent request with hedging. The request goes to one member, then also to the
+     * next after the hedge delay or a failure, and so on until one responds.
      *
-     * @throws StoreUnavailable when none did within the budget, or none lets this client in
-     * @throws CallFailed when etcd will definitely not have it
+     * @throws StoreUnavailable if no member responds within the time budget, or all members deny
+     *     access to this client
+     * @throws CallFailed if etcd rejects the request in a way that a retry cannot fix
      */
     <A> A ask(String what, Duration budget, Function<EtcdMember, CompletableFuture<A>> call) {
         long end = System.nanoTime() + budget.toNanos();
@@ -135,11 +151,12 @@ final class EtcdMembers {
     }
 
     /**
-     * Asks something that must not be done twice: the members in order, on to the next only while
-     * it surely changed nothing.
+     * Sends a request that must not be applied twice. The members are tried in order, and the next
+     * one only if the previous attempt certainly changed nothing.
      *
-     * @throws StoreUnavailable when it may have been done, or no member took it within the budget
-     * @throws CallFailed when etcd will definitely not have it
+     * @throws StoreUnavailable if the request may have been applied, or no member accepted it
+     *     within the time budget
+     * @throws CallFailed if etcd rejects the request in a way that a retry cannot fix
      */
     <A> A once(String what, Function<EtcdMember, CompletableFuture<A>> call) {
         long end = System.nanoTime() + budget().toNanos();
@@ -172,9 +189,9 @@ final class EtcdMembers {
     }
 
     /**
-     * Asks this one member, once.
+     * Sends a request to the given member only, without retries.
      *
-     * @throws StoreUnavailable when it does not answer, or refuses
+     * @throws StoreUnavailable if the member does not respond or rejects the request
      */
     <Q, A> A only(EtcdMember member, String what, MethodDescriptor<Q, A> method, Q request) {
         try {
@@ -193,9 +210,10 @@ final class EtcdMembers {
     }
 
     /**
-     * How long a member is left alone after a failure: the longer, the longer it has failed. An
-     * election is over in a second and should cost no more; an etcd that stays without a quorum is
-     * asked by every process at once, on machines whose primaries go on serving.
+     * Returns the delay before a failed member is retried, which grows with the time for which it
+     * has been failing. A leader election takes about a second, and retries should add no delay to
+     * that. But during a lasting loss of quorum every process retries at once, on machines whose
+     * primaries are still serving clients.
      */
     Duration pause(Duration failingFor) {
         Duration pause = failingFor.dividedBy(PAUSE_PART);
@@ -239,7 +257,10 @@ final class EtcdMembers {
         throw new IllegalStateException("etcd call", t);
     }
 
-    /** A member that is to be asked, not before a time of the monotonic clock. */
+    /**
+     * A member that is waiting to be tried, with the earliest time for the attempt on the monotonic
+     * clock.
+     */
     private record Turn(EtcdMember member, long notBefore) {}
 
     private record Outcome<A>(EtcdMember member, @Nullable A answer, @Nullable Throwable thrown) {

@@ -17,7 +17,7 @@ import io.pgbaton.cluster.store.Store.RawEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is asked of etcd, as its protocol words it (api/etcdserverpb/rpc.proto). */
+/** Builds the request messages of etcd's gRPC protocol (api/etcdserverpb/rpc.proto). */
 final class EtcdRequests {
 
     private EtcdRequests() {}
@@ -35,7 +35,10 @@ final class EtcdRequests {
                 .build();
     }
 
-    /** All changes or none, guarded by the fence and by each key's revision. */
+    /**
+     * Builds a transaction that applies all changes or none. It succeeds only if the fence still
+     * holds and each key has its expected revision.
+     */
     static TxnRequest commit(@Nullable Fence fence, List<Change<?>> changes) {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         if (fence != null) {
@@ -58,7 +61,7 @@ final class EtcdRequests {
         return txn.build();
     }
 
-    /** A watch of a prefix that also tells its progress while nothing happens. */
+    /** Builds a request to watch a key prefix, with progress notifications while no key changes. */
     static WatchRequest watch(String prefix, long fromRevision) {
         return WatchRequest.newBuilder()
                 .setCreateRequest(
@@ -82,7 +85,10 @@ final class EtcdRequests {
         return ByteString.copyFromUtf8(text);
     }
 
-    /** The first key after all that begin so; our prefixes end in '/', never in 0xFF. */
+    /**
+     * Returns the first key that sorts after all keys with the given prefix. pgbaton's prefixes end
+     * in '/', never in 0xFF.
+     */
     static ByteString prefixEnd(ByteString prefix) {
         byte[] end = prefix.toByteArray();
         if (end.length == 0 || end[end.length - 1] == -1) {

@@ -24,17 +24,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store in etcd (3.5 or later), over its v3 gRPC protocol.
+ * Implements {@link Store} on etcd 3.5 or later, using its v3 gRPC protocol.
  *
  * <ol>
- *   <li>Each call to a member has a deadline, 150 ms and twice the way: a frozen member costs that
- *       once, since the others are asked first from then on.
- *   <li>Reads are linearizable and hedged: unanswered after 40 ms, and the time that the way takes,
- *       they go to the next member too.
- *   <li>A transaction goes to one member, and to the next only when it surely was not applied;
- *       otherwise {@link StoreUnavailable} tells the caller to read back.
- *   <li>A watch runs on the nearest members, two of three, and on all of them once a stream of it
- *       has ended; each change is delivered once, in order of revision.
+ *   <li>Each call to a member has a deadline of 150 ms plus twice the measured latency. A frozen
+ *       member causes that delay only once, because the other members are tried first afterwards.
+ *   <li>Reads are linearizable and hedged: if there is no response after 40 ms plus the latency,
+ *       the read is also sent to the next member.
+ *   <li>A transaction is sent to one member, and to the next only if it certainly was not applied.
+ *       Otherwise {@link StoreUnavailable} is thrown, and the caller must read the keys to learn
+ *       the outcome.
+ *   <li>A watch runs on the nearest members, two of three, and on all members once one of its
+ *       streams has ended. Each change is delivered once, in revision order.
  * </ol>
  */
 public final class EtcdStore implements Store {
@@ -52,25 +53,26 @@ public final class EtcdStore implements Store {
     }
 
     /**
-     * Opens channels to all members; returns at once, whether they answer or not.
+     * Opens channels to all etcd members and returns immediately, whether or not they respond.
      *
-     * @param endpoints {@code http://host:2379} of every member
-     * @throws IllegalArgumentException when an endpoint does not parse, or none is given
+     * @param endpoints the client URL of every member, such as {@code http://host:2379}
+     * @throws IllegalArgumentException if an endpoint is invalid or the list is empty
      */
     public static EtcdStore connect(List<String> endpoints) {
         return connect(endpoints, EtcdAccess.OPEN);
     }
 
     /**
-     * Connects as {@link #connect(List)} does, to members that ask for certificates or a login.
+     * Connects as {@link #connect(List)} does, to etcd members that require certificates or a
+     * login.
      *
-     * @throws io.pgbaton.cluster.tls.UnusablePem when a file of certificates cannot be used
+     * @throws io.pgbaton.cluster.tls.UnusablePem if a certificate file cannot be used
      */
     public static EtcdStore connect(List<String> endpoints, EtcdAccess access) {
         return connect(endpoints, access, EtcdTimings.defaults());
     }
 
-    /** Connects as {@link #connect(List, EtcdAccess)} does, with timings of its own. */
+    /** Connects as {@link #connect(List, EtcdAccess)} does, with custom timeouts. */
     public static EtcdStore connect(
             List<String> endpoints, EtcdAccess access, EtcdTimings timings) {
         if (endpoints.isEmpty()) {
@@ -156,18 +158,22 @@ public final class EtcdStore implements Store {
     }
 
     /**
-     * Moves etcd's leadership to a member on another host, if it is on this one now: where etcd
-     * lives on the database hosts, the primary's death should not cost an election as well. Best
-     * effort.
+     * Moves etcd's leadership to a member on another host, if the leader is on the given host. When
+     * etcd runs on the database hosts, this prevents a failure of the primary's host from also
+     * causing an etcd leader election. Best effort.
      *
-     * @param host the primary's host, as the members' client URLs or the given endpoints name it
-     * @return whether the leader is on another host now
+     * @param host the primary's host, as named in the members' client URLs or in the configured
+     *     endpoints
+     * @return whether the leader is now on another host
      */
     public boolean moveLeaderAwayFrom(String host) {
         return leader.moveAwayFrom(host);
     }
 
-    /** The host of the endpoint whose member leads now; empty when none that answers does. */
+    /**
+     * Returns the host of the current etcd leader's endpoint, or empty if none of the responding
+     * members is the leader.
+     */
     public Optional<String> leaderHost() {
         return leader.host();
     }

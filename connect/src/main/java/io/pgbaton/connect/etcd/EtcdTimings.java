@@ -3,20 +3,20 @@ package io.pgbaton.connect.etcd;
 import java.time.Duration;
 
 /**
- * How long is waited for what. The measured latency ({@link QuorumLatency}) is added, so the limits
- * grow with distance and on a slow machine. The defaults suit members whose election timeout is
- * 500-1000 ms.
+ * The timeouts and intervals of the etcd client. The measured latency ({@link QuorumLatency}) is
+ * added, so the limits grow with distance and on a slow machine. The defaults suit members with an
+ * election timeout of 500-1000 ms.
  *
- * @param attempt deadline of one call to one member, plus twice the latency
- * @param hedge a read that is unanswered for so long, plus the latency, is sent to the next member
- *     too
- * @param budget after this, plus twice the latency, a read, or a transaction that no member took,
- *     fails
- * @param pause after a failure before the same member is asked again; up to ten times as long for
- *     one that has failed for seconds
- * @param connect of a TCP connection
- * @param poll between two looks at the members' health
- * @param keepAlive HTTP/2 pings on a silent connection; gRPC allows no less than 10 s
+ * @param attempt the deadline of one call to one member; twice the latency is added
+ * @param hedge the time after which an unanswered read is also sent to the next member; the latency
+ *     is added
+ * @param budget the time after which a read, or a transaction that no member accepted, fails; twice
+ *     the latency is added
+ * @param pause the delay before a failed member is retried; up to ten times as long for a member
+ *     that has been failing for seconds
+ * @param connect the timeout for opening a TCP connection
+ * @param poll the interval between health checks of the members
+ * @param keepAlive the interval between HTTP/2 pings on an idle connection; gRPC's minimum is 10 s
  */
 public record EtcdTimings(
         Duration attempt,
@@ -27,7 +27,7 @@ public record EtcdTimings(
         Duration poll,
         Duration keepAlive) {
 
-    /** What {@link EtcdStore#connect} takes. */
+    /** Returns the timeouts that {@link EtcdStore#connect} uses by default. */
     public static EtcdTimings defaults() {
         return new EtcdTimings(
                 Duration.ofMillis(150),

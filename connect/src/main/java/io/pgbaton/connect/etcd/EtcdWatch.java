@@ -10,16 +10,17 @@ import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
 /**
- * One watch that runs on several members at once. Whichever member tells a revision first is heard,
- * the others' word of it is passed over; so a member that dies, freezes or lags costs nothing.
+ * An etcd watch that runs on several members at once. Each revision is delivered from the member
+ * that reports it first, and duplicates from other members are discarded. A member that dies,
+ * freezes or lags therefore causes no delay.
  *
- * <p>Those are the nearest ones, as many as any quorum has one of: two of three. Once a stream of
- * theirs has ended, it is every member. What is told more often than needed takes processors from a
- * recovery.
+ * <p>The watch starts on the nearest members, just enough that every quorum includes one of them:
+ * two of three. Once one of their streams has ended, it runs on all members. Unnecessary duplicates
+ * would take CPU time away from a failover.
  *
- * <p>That is right because each stream tells its revisions in order and without gaps, and all of a
- * revision's changes in one response (etcd's server/mvcc/watchable_store.go; fragmenting is off):
- * what is not above the last delivered revision was delivered.
+ * <p>Discarding is safe because each stream reports its revisions in order and without gaps, and
+ * all changes of a revision in one response (see etcd's server/mvcc/watchable_store.go;
+ * fragmentation is off). Every revision up to the last delivered one has therefore been delivered.
  */
 final class EtcdWatch implements AutoCloseable {
 
@@ -56,7 +57,7 @@ final class EtcdWatch implements AutoCloseable {
         streams.subList(0, few).forEach(MemberWatch::open);
     }
 
-    /** A stream has ended: from now on every member is listened to. */
+    /** Extends the watch to all members. Called when one of its streams has ended. */
     void disturbed() {
         synchronized (streams) {
             if (disturbed) {
@@ -71,7 +72,7 @@ final class EtcdWatch implements AutoCloseable {
         return prefix;
     }
 
-    /** The first revision that was not delivered yet. */
+    /** Returns the first revision that has not been delivered yet. */
     long next() {
         return next;
     }
@@ -80,7 +81,7 @@ final class EtcdWatch implements AutoCloseable {
         return closed;
     }
 
-    /** Takes a stream's response; called on its thread, in order. */
+    /** Queues a response for delivery. Each stream calls this on its own thread, in order. */
     void received(WatchResponse response) {
         responses.add(response);
     }
@@ -114,7 +115,8 @@ final class EtcdWatch implements AutoCloseable {
             return;
         }
         if (response.getCreated() && response.getHeader().getRevision() < next - 1) {
-            // A member that lags, or one that has lost data: the consumer's next list tells.
+            // The member either lags or has lost data. The consumer finds out which when it lists
+            // the keys again.
             LOG.infof(
                     "watch on a member that is behind prefix=%s revision=%d member=%d",
                     prefix, next, response.getHeader().getRevision());

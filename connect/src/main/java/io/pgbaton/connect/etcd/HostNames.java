@@ -15,21 +15,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves members' names through the {@link HostResolver}, at each reconnect. gRPC's own resolver
- * refuses names that hosts do have, such as those with a {@code _}.
+ * Resolves the host names of etcd members through the {@link HostResolver} at each reconnect.
+ * gRPC's own resolver rejects some names that hosts have in practice, such as those containing
+ * {@code _}.
  */
 final class HostNames extends NameResolverProvider {
 
     private static final String SCHEME = "pgbaton-host";
 
-    /** Below that of the resolver that is taken where no scheme is written. */
+    /** A priority below that of gRPC's default resolver, which handles targets without a scheme. */
     private static final int PRIORITY = 1;
 
     private static final HostNames ONLY = new HostNames();
 
     private HostNames() {}
 
-    /** What a channel to this member is opened by. */
+    /** Returns the gRPC target string for opening a channel to a member through this resolver. */
     static String target(Endpoint endpoint) {
         HostResolver.shared().keep(endpoint.host());
         NameResolverRegistry.getDefaultRegistry().register(ONLY);
@@ -56,7 +57,10 @@ final class HostNames extends NameResolverProvider {
         return new Resolver(ServerAddress.parse(target.getPath().substring(1)), args);
     }
 
-    /** Of one name. Its methods are called one after the other, and must not block. */
+    /**
+     * Resolves one member's host name. gRPC calls its methods sequentially, and they must not
+     * block.
+     */
     private static final class Resolver extends NameResolver {
 
         private final ServerAddress member;

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** A watch's stream on one member, opened anew whenever it ends. */
+/** The stream of an {@link EtcdWatch} on one member. The stream is reopened whenever it ends. */
 final class MemberWatch {
 
     private static final Logger LOG = Logger.getLogger(MemberWatch.class);

@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * How long a quorum read through one member currently takes, because of distance or load. It is the
- * second longest of the five newest probes, so a single late answer does not count. Thread-safe.
+ * Tracks how long a quorum read through one etcd member currently takes, whether because of
+ * distance or load. The estimate is the second longest of the last five probes, so a single slow
+ * response does not count. Thread-safe.
  */
 final class QuorumLatency {
 
@@ -13,19 +14,19 @@ final class QuorumLatency {
     private int next;
     private int count;
 
-    /** A probe was answered after so long. */
+    /** Records the response time of a probe. */
     synchronized void took(Duration time) {
         newest[next] = time.toNanos();
         next = (next + 1) % newest.length;
         count = Math.min(count + 1, newest.length);
     }
 
-    /** Whether a probe has been answered yet. */
+    /** Returns whether any probe has been answered yet. */
     synchronized boolean known() {
         return count > 0;
     }
 
-    /** Zero while it is not known. */
+    /** Returns the estimated latency, or zero while it is unknown. */
     synchronized Duration time() {
         long[] sorted = Arrays.stream(newest, 0, count).sorted().toArray();
         return known() ? Duration.ofNanos(sorted[Math.max(0, count - 2)]) : Duration.ZERO;

@@ -4,7 +4,7 @@ import io.grpc.CallOptions;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 
-/** Notes whether a call's request may have left this host. */
+/** Records whether any part of a gRPC request may have left this host. */
 final class SentMark extends ClientStreamTracer.Factory {
 
     private volatile boolean sent;

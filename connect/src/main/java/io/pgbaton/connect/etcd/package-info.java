@@ -1,9 +1,11 @@
 /**
- * etcd behind the store's port: one gRPC channel a member, deadlines on every call, reads that are
- * hedged over the members, watches on all of them at once.
+ * The etcd implementation of the {@code Store} interface: one gRPC channel per member, a deadline
+ * on every call, reads that are hedged across members, and watches that run on several members at
+ * once.
  *
- * <p>The stubs are jetcd's (generated from etcd's own .proto files); the client around them is
- * ours, because how calls behave while a member or the leader dies is what this project is about.
+ * <p>The stubs come from jetcd, which generates them from etcd's own .proto files. The client
+ * around them is pgbaton's own, because a failover depends on how calls behave when a member or the
+ * leader fails.
  */
 @NullMarked
 package io.pgbaton.connect.etcd;

@@ -26,19 +26,23 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other programs by HTTP, each of which may die, stall or babble in the midst of its answer:
- * one deadline is over the whole of it, to the last byte of its body, and one limit over its size.
- * No redirect is followed. Never blocks.
+ * An HTTP client for servers that may crash, stall or send endless data in the middle of a
+ * response. One deadline covers the whole response up to the last byte of the body, and the body's
+ * size is limited. Redirects are not followed. Never blocks.
  */
 public final class BoundedHttp implements AutoCloseable {
 
     private static final Pattern ENCODED = Pattern.compile("%([0-9A-Fa-f]{2})");
 
-    /** In bytes: a monitor's answer about thousands of nodes is shorter. */
+    /**
+     * The maximum size of a response body in bytes. Even a health-monitor's response for thousands
+     * of nodes is smaller.
+     */
     private static final long LONGEST = 16L << 20;
 
     /**
-     * Java's client shows no proxy a password on the way to an HTTPS server, unless this is set.
+     * The system property that must be set for Java's HTTP client to send a proxy password when it
+     * tunnels to an HTTPS server.
      */
     private static final String NO_PASSWORD = "jdk.http.auth.tunneling.disabledSchemes";
 
@@ -51,18 +55,21 @@ public final class BoundedHttp implements AutoCloseable {
     private final HttpClient http;
 
     /**
-     * Opens nothing yet.
+     * Creates a client without opening a connection.
      *
-     * @param connect how long to wait for a connection
+     * @param connect the connection timeout
      */
     public BoundedHttp(SSLContext tls, Duration connect) {
         this(tls, connect, ProxySelector.getDefault());
     }
 
-    /** Opens nothing yet; it will go through these proxies instead of the default ones. */
+    /**
+     * Creates a client that uses the given proxies instead of the default ones. Opens no
+     * connection.
+     */
     public BoundedHttp(SSLContext tls, Duration connect, ProxySelector proxies) {
-        // By HTTP/1.1 a time-out ends the connection: the next question does not go the same dead
-        // way.
+        // With HTTP/1.1, a timeout closes the connection, so the next request does not reuse a dead
+        // one.
         this.http =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
@@ -73,18 +80,21 @@ public final class BoundedHttp implements AutoCloseable {
                         .build();
     }
 
-    /** The whole answer; see {@link #send(ServerAddress, UnaryOperator, BodyHandler, Duration)}. */
+    /**
+     * Sends a request and returns the whole response body as bytes; see {@link #send(ServerAddress,
+     * UnaryOperator, BodyHandler, Duration)}.
+     */
     public CompletableFuture<HttpResponse<byte[]>> send(
             ServerAddress to, UnaryOperator<HttpRequest.Builder> request, Duration timeout) {
         return send(to, request, BodyHandlers.ofByteArray(), timeout);
     }
 
     /**
-     * Sends a request.
+     * Sends an HTTP request asynchronously.
      *
-     * @param to with its scheme, {@code http} or {@code https}
-     * @param request adds what is asked
-     * @param timeout for all of it; then the future fails of a {@link
+     * @param to the target address, including its scheme, {@code http} or {@code https}
+     * @param request adds the method, headers and body to the request
+     * @param timeout the limit for the whole exchange, after which the future fails with a {@link
      *     java.util.concurrent.TimeoutException}
      */
     public <T> CompletableFuture<HttpResponse<T>> send(
@@ -105,7 +115,7 @@ public final class BoundedHttp implements AutoCloseable {
                                     http.sendAsync(
                                             request.apply(asked).build(),
                                             BodyHandlers.limiting(body, LONGEST));
-                            // Where it has not ended by itself its connection is.
+                            // Close the connection if the exchange has not finished by itself.
                             answer.whenComplete((_, _) -> sent.cancel(true));
                             return sent;
                         })
@@ -113,7 +123,10 @@ public final class BoundedHttp implements AutoCloseable {
         return answer.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** What leads to the host: its name, but for one that Java's client refuses. */
+    /**
+     * Returns the host to put in the URI: the host name, or its numeric address if Java's HTTP
+     * client rejects the name.
+     */
     private static CompletableFuture<String> reached(ServerAddress to) {
         if (to.uri(to.host()).getHost() != null) {
             return CompletableFuture.completedFuture(to.host());
@@ -123,7 +136,8 @@ public final class BoundedHttp implements AutoCloseable {
                     try {
                         return InetAddress.getByName(to.host()).getHostAddress();
                     } catch (UnknownHostException e) {
-                        // As Java's client tells of a name that is not known.
+                        // Java's HTTP client reports an unknown host name with the same exception
+                        // type.
                         throw new UncheckedIOException(new ConnectException(e.getMessage()));
                     }
                 },
@@ -147,9 +161,9 @@ public final class BoundedHttp implements AutoCloseable {
     }
 
     /**
-     * A login that stands in a URL, as a header has it.
+     * Returns the {@code Authorization} header value for the credentials in a URL.
      *
-     * @param encoded what means something in a URL stands there as {@code %} and two digits
+     * @param encoded the user name and password, percent-encoded as in the URL
      */
     public static String ofUrl(String encoded) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -165,7 +179,7 @@ public final class BoundedHttp implements AutoCloseable {
         return basic(bytes.toByteArray());
     }
 
-    /** A login of HTTP's Basic scheme, as a header has it. */
+    /** Returns the {@code Authorization} header value for HTTP Basic authentication. */
     public static String basic(String userAndPassword) {
         return basic(userAndPassword.getBytes(StandardCharsets.UTF_8));
     }

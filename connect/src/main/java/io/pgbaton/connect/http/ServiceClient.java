@@ -13,27 +13,33 @@ import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Asks pgbaton's services. Never blocks. */
+/** An HTTP client for pgbaton's services. Never blocks. */
 public final class ServiceClient implements AutoCloseable {
 
     private static final int OK = 200;
     private static final int UNAUTHORIZED = 401;
 
-    /** Java has no type for this, only these words (sun.security.ssl.SSLEngineInputRecord). */
+    /**
+     * The exception text for a server that does not use TLS. Java has no exception type for this
+     * case (see sun.security.ssl.SSLEngineInputRecord).
+     */
     private static final String NO_TLS = "plaintext connection";
 
-    /** Java has no type for this either (jdk.internal.net.http.LimitingSubscriber). */
+    /**
+     * The exception text for a response body that exceeds the limit. Java has no exception type for
+     * this case (see jdk.internal.net.http.LimitingSubscriber).
+     */
     private static final String TOO_LONG = "body exceeds capacity";
 
     private final BoundedHttp http;
     private final @Nullable Token token;
 
     /**
-     * Opens nothing yet.
+     * Creates a client without opening a connection.
      *
-     * @param connect how long to wait for a connection
-     * @throws IllegalArgumentException when the token's file cannot be used
-     * @throws io.pgbaton.cluster.tls.UnusablePem when the authority's cannot
+     * @param connect the connection timeout
+     * @throws IllegalArgumentException if the token file cannot be used
+     * @throws io.pgbaton.cluster.tls.UnusablePem if the CA certificate file cannot be used
      */
     public ServiceClient(HttpAccess access, Duration connect) {
         Path file = access.tokenFile();
@@ -42,11 +48,11 @@ public final class ServiceClient implements AutoCloseable {
     }
 
     /**
-     * The body of an answer with status 200; a {@link ServiceRefusal} is any other answer, and a
-     * certificate that is not good.
+     * Sends a GET request and returns the body of a response with status 200. The future fails with
+     * a {@link ServiceRefusal} for any other status, and for an invalid certificate.
      *
-     * @param address {@code host:port}, or {@code https://host:port}
-     * @param timeout for the whole answer
+     * @param address {@code host:port} or {@code https://host:port}
+     * @param timeout the limit for the whole response
      */
     public CompletableFuture<byte[]> get(String address, String path, Duration timeout) {
         ServerAddress server;

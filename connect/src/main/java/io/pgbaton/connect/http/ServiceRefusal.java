@@ -1,8 +1,8 @@
 package io.pgbaton.connect.http;
 
 /**
- * A service was reached, and the answer is none that helps. The message goes on after the service's
- * name, and says what to do.
+ * Thrown when a pgbaton service was reached but gave no usable response. The message continues a
+ * sentence that begins with the service's name, and says what to do.
  */
 public final class ServiceRefusal extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -10,17 +10,18 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The token that pgbaton's services ask for: the first line of a file, which may be replaced at any
- * time. While the file cannot be used, what it held before counts. Thread-safe.
+ * The bearer token that pgbaton's services require. It is the first line of a file, which may be
+ * replaced at any time. While the file is unusable, the previous token remains in effect.
+ * Thread-safe.
  */
 public final class Token {
 
     private static final Logger LOG = Logger.getLogger(Token.class);
 
-    /** So long nobody looks at the file again: it is asked for at each request. */
+    /** The time for which the token is cached, so that the file is not read for every request. */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
-    /** Others do not pass through a header as they are. */
+    /** The characters allowed in a token. Others cannot be sent unchanged in an HTTP header. */
     private static final Pattern PRINTABLE = Pattern.compile("[!-~]+");
 
     private final Path file;
@@ -28,14 +29,16 @@ public final class Token {
     private volatile Seen seen;
 
     /**
-     * @param trouble why the file could not be used then; null where it could
+     * The cached token, with the time of the latest attempt to read its file.
+     *
+     * @param trouble the reason why that attempt failed, or null if it succeeded
      */
     private record Seen(String token, long at, @Nullable String trouble) {}
 
     /**
-     * Reads it.
+     * Reads the token from a file.
      *
-     * @throws IllegalArgumentException says what is wrong with the file, and what to do
+     * @throws IllegalArgumentException if the file is unusable; the message says why and what to do
      */
     public Token(Path file) {
         this(file, System::nanoTime);
@@ -47,7 +50,7 @@ public final class Token {
         this.seen = new Seen(read(file), nanos.getAsLong(), null);
     }
 
-    /** As the file has it, or had it a second ago. */
+    /** Returns the token in the file. The value may be up to a second old. */
     public String current() {
         Seen last = seen;
         long now = nanos.getAsLong();

@@ -1,4 +1,4 @@
-/** How pgbaton's services are asked by HTTP, and what lets a client in. */
+/** HTTP clients for pgbaton's services, and the bearer token that authenticates a client. */
 @NullMarked
 package io.pgbaton.connect.http;
 

@@ -10,12 +10,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A host's numeric addresses, as the resolver of this host has them; empty when it has none, or
- * does not say so soon.
+ * Maps a host name to its numeric addresses, as resolved on this host. The result is empty if the
+ * name has no address or is not resolved in time.
  */
 public final class Addresses implements Function<String, Set<String>> {
 
-    /** While a name server is away the system asks it for many seconds, each time. */
+    /**
+     * The lookup timeout. While a DNS server is down, each system lookup waits for many seconds.
+     */
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
     @Override
@@ -25,12 +27,15 @@ public final class Addresses implements Function<String, Set<String>> {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** A host's addresses in the resolver's order; empty when it has none, or says none in time. */
+    /**
+     * Returns a host's addresses in the resolver's order, or an empty list if it has none or is not
+     * resolved within the given time.
+     */
     public List<InetAddress> within(String host, Duration time) {
         return HostResolver.shared().within(host, time);
     }
 
-    /** Whether two names, or addresses, are of the same host. */
+    /** Returns whether two host names or addresses refer to the same host. */
     public boolean meet(String one, String other) {
         return one.equalsIgnoreCase(other) || !Collections.disjoint(apply(one), apply(other));
     }

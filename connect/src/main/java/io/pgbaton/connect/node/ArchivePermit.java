@@ -6,14 +6,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Lets a primary archive: {@code pgbaton.archive} names the epoch and the timeline that {@code
- * pgbaton-archive} runs for (docs/decisions/0083-only-a-sealed-epoch-archives.md).
+ * Allows a primary to archive WAL. The setting {@code pgbaton.archive} names the epoch and timeline
+ * for which {@code pgbaton-archive} may run (docs/decisions/0083-only-a-sealed-epoch-archives.md).
  *
- * <p>It takes the lock of control sessions only where that is free, and ends nobody's session: a
- * recovery that begins ends this one (I11), never the other way round.
+ * <p>This class takes the control sessions' advisory lock only if it is free, and terminates no
+ * other session. A failover or switchover that starts terminates this session (I11), never the
+ * reverse.
  *
- * @param session on the primary
- * @param step the time-out of each statement
+ * @param session a session on the primary
+ * @param step the timeout of each statement
  */
 public record ArchivePermit(Session session, Duration step) {
 
@@ -22,34 +23,38 @@ public record ArchivePermit(Session session, Duration step) {
     private static final String FREE =
             "select pg_try_advisory_lock(" + ControlSession.LOCK_KEY + ")";
 
-    /** What the setting says. */
+    /**
+     * Returns the value of {@code pgbaton.archive} that permits archiving for an epoch and
+     * timeline.
+     */
     public static String of(Epoch epoch, int timeline) {
         return epoch + " " + timeline;
     }
 
-    /** Whether the primary has this one. */
+    /** Returns whether the primary's configuration files already contain the given permit. */
     public boolean has(String permit) throws NodeException {
         return permit.equals(session.query(FileSettings.query(SETTING), step).single());
     }
 
     /**
-     * Locks the node as long as the session lasts.
+     * Tries to take the node's advisory lock, which is then held until the session ends.
      *
-     * @return what it has promised; empty: somebody else works on it
+     * @return the node's promise, or empty if another session holds the lock
      */
     public Optional<Promise> lock() throws NodeException {
         return session.query(FREE, step).isTrue() ? Optional.of(promise()) : Optional.empty();
     }
 
-    /** What it has promised by now. */
+    /** Returns the node's current promise. */
     public Promise promise() throws NodeException {
         return Promise.parse(session.query(FileSettings.query(Promise.SETTING), step).single());
     }
 
-    /** Gives it, in a session that has the lock. */
+    /** Writes the permit to the primary's configuration. The session must hold the lock. */
     public void write(String permit) throws NodeException {
         session.query("alter system set " + SETTING + " = " + Sql.literal(permit), step);
-        // The archiver has been refused, and would sleep for up to a minute.
+        // Wake the archiver, which has failed without the permit and would sleep for up to a
+        // minute.
         session.query("select pg_switch_wal()", step);
     }
 }

@@ -14,13 +14,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of libpq that secure a connection, validated (PostgreSQL manual, "Parameter Key
+ * The validated libpq parameters that secure a connection (PostgreSQL manual, "Parameter Key
  * Words").
  *
- * @param hostName the name that the server's certificate must have with {@code verify-full}
- * @param methods the authentication methods that the server may ask for: {@code require_auth}
- * @param peer the operating system user that must own a Unix-domain socket; null: any
- * @param serverOptions sent to the server as {@code options}; empty: none
+ * @param hostName the name that the server's certificate must match with {@code verify-full}
+ * @param methods the authentication methods that the server may request ({@code require_auth})
+ * @param peer the operating system user that must own a Unix-domain socket, or null for any user
+ * @param serverOptions the text sent to the server as {@code options}, or empty for none
  */
 public record ClientOptions(
         String hostName,
@@ -43,14 +43,14 @@ public record ClientOptions(
     }
 
     /**
-     * The TLS parameters.
+     * The TLS parameters of a connection.
      *
-     * @param passphrase of the client's key; null: none was given
-     * @param revocationLists files and directories
+     * @param passphrase the passphrase of the client's key, or null if none was given
+     * @param revocationLists the files and directories with certificate revocation lists
      * @param versions the protocol versions that may be used
      * @param direct whether the handshake starts without an SSLRequest
      * @param sni whether the host name is sent in the handshake
-     * @param certificateRequired whether the server must ask for the client's certificate
+     * @param certificateRequired whether the server must request the client's certificate
      */
     public record Tls(
             Encryption encryption,
@@ -63,15 +63,17 @@ public record ClientOptions(
 
         @Override
         public String toString() {
-            // Never the passphrase.
+            // Omit the passphrase, which is secret.
             return encryption.toString();
         }
     }
 
     /**
-     * Reads the parameters, for no particular host yet.
+     * Reads the security parameters of a connection string. The host name is set later, by {@link
+     * #forHost}.
      *
-     * @throws IllegalArgumentException with what is wrong and what to do
+     * @throws IllegalArgumentException if a parameter is invalid; the message says why and what to
+     *     do
      */
     static ClientOptions of(ConnectionString string) {
         String binding = choice(string, "channel_binding", "prefer", "disable", "require");
@@ -188,7 +190,10 @@ public record ClientOptions(
                 .map(VERSIONS::indexOf);
     }
 
-    /** The first of the choices is the default. */
+    /**
+     * Returns the value of a parameter that must be one of the given choices. The first choice is
+     * the default.
+     */
     private static String choice(ConnectionString string, String keyword, String... choices) {
         String word = string.value(keyword).orElse(choices[0]);
         if (!List.of(choices).contains(word)) {

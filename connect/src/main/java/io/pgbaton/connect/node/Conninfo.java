@@ -7,13 +7,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code primary_conninfo} that pgbaton writes on standbys. */
+/** Builds and compares the {@code primary_conninfo} values that pgbaton writes on standbys. */
 public final class Conninfo {
 
-    /** What the synchronisation of logical slots connects to (PostgreSQL 17). */
+    /** The database to which logical slot synchronization connects (PostgreSQL 17). */
     private static final String DATABASE = " dbname=postgres";
 
-    /** Always first, so that no quoted value can be mistaken for it. */
+    /**
+     * Matches the {@code hostaddr} parameter. pgbaton always writes it first, so that no quoted
+     * value can be mistaken for it.
+     */
     private static final Pattern HOSTADDR = Pattern.compile("^hostaddr=\\S+ ");
 
     private Conninfo() {}
@@ -28,9 +31,9 @@ public final class Conninfo {
 
     /**
      * Returns a connection string with another {@code hostaddr}. libpq connects to that address
-     * without a lookup, and still uses {@code host} for TLS and the password file.
+     * without a DNS lookup, and still uses {@code host} for TLS and the password file.
      *
-     * @param address numeric; null to have libpq resolve the host
+     * @param address a numeric address, or null to let libpq resolve the host
      */
     public static String at(String conninfo, @Nullable String address) {
         String byName = HOSTADDR.matcher(conninfo).replaceFirst("");
@@ -43,7 +46,10 @@ public final class Conninfo {
         return at(of(spec, node, primary), routes.address(node, primary));
     }
 
-    /** How the replication role logs in at a node, whatever for; the user's own options last. */
+    /**
+     * Returns a connection string for logging in to a node as the replication role, for any
+     * purpose. The options from the cluster file come last.
+     */
     public static String login(ClusterSpec spec, String node) {
         ClusterSpec.Node to = spec.nodeOrThrow(node);
         ClusterSpec.Replication replication = spec.credentials().replication();
@@ -65,8 +71,9 @@ public final class Conninfo {
     }
 
     /**
-     * How a node follows a primary: under its own name, which is what the primary's
-     * synchronous_standby_names go by, with keepalives that notice a vanished host.
+     * Returns the {@code primary_conninfo} with which a node streams from a primary. It uses the
+     * node's name as {@code application_name}, which the primary's {@code
+     * synchronous_standby_names} matches, and sets keepalives that detect a dead host.
      */
     public static String of(ClusterSpec spec, String node, String primary) {
         return login(spec, primary)

@@ -15,23 +15,27 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locked control session of I11: the only way to change a node.
+ * The locked control session of invariant I11, which is the only way to change a node.
  *
  * <ol>
- *   <li>one direct connection, always to database {@code postgres} (advisory locks are per
- *       database, T5);
- *   <li>every other control session on that node, lock holder or waiter, is terminated, and waited
- *       for until it is gone;
- *   <li>the lock is taken; only then the promise is read, and refused if it is higher;
- *   <li>it is never unlocked but by disconnecting, and no statement is ever repeated elsewhere.
+ *   <li>The session is one direct connection, always to database {@code postgres}, because advisory
+ *       locks are per database (T5).
+ *   <li>It terminates every other control session on the node, whether that holds the lock or waits
+ *       for it, and waits until they have exited.
+ *   <li>It takes the lock and then reads the node's promise. Opening fails if that promise is
+ *       higher than the session's own.
+ *   <li>It releases the lock only by disconnecting, and no statement is ever retried in another
+ *       session.
  * </ol>
  *
- * Before each statement the lease is checked ({@link StepGuard}); the statement's time-out is
- * shorter than the margin that was checked for.
+ * <p>The decider's lease is checked before each statement ({@link StepGuard}). The statement's
+ * timeout is shorter than the lease margin that was checked.
  */
 public final class ControlSession implements AutoCloseable {
 
-    /** By this {@code application_name} a successor finds and terminates the session. */
+    /**
+     * The {@code application_name} by which a later control session finds and terminates this one.
+     */
     public static final String APPLICATION_NAME = "pgbaton-control";
 
     /** The key of the advisory lock. */
@@ -40,7 +44,10 @@ public final class ControlSession implements AutoCloseable {
     /** The database that all control sessions use. */
     public static final String DATABASE = "postgres";
 
-    /** Terminates every other one; takes the lock only when there was none to terminate. */
+    /**
+     * A query that terminates all other control sessions, and tries to take the lock only if there
+     * were none.
+     */
     private static final String LOCK_ALONE =
             """
             with others as materialized (
@@ -77,12 +84,12 @@ public final class ControlSession implements AutoCloseable {
     }
 
     /**
-     * Opens and locks.
+     * Opens a control session and takes the node's lock, terminating any other control session.
      *
-     * @param mine the promise in whose name the session acts
-     * @param step the time-out of each statement; opening as a whole takes three of them at most
-     * @throws PromiseForbids when the node promised itself to a higher one
-     * @throws StepGuard.LeadershipLost when the lease has no margin for a step
+     * @param mine the promise (epoch and token) of the decider on whose behalf the session acts
+     * @param step the timeout of each statement; opening takes at most three times as long
+     * @throws PromiseForbids if the node has a higher promise
+     * @throws StepGuard.LeadershipLost if too little of the lease remains for a statement
      */
     public static ControlSession open(
             NodeDialer dialer,
@@ -108,11 +115,11 @@ public final class ControlSession implements AutoCloseable {
     }
 
     /**
-     * Opens a session as {@link #open} does, but for what can wait: it takes the lock only where
-     * that is free, and ends nobody's session. Whoever opens one in earnest ends this one, never
-     * the other way round.
+     * Opens a control session as {@link #open} does, for work that can wait: takes the lock only if
+     * it is free, and terminates no other session. A session opened with {@link #open} terminates
+     * this one, never the reverse.
      *
-     * @return empty where somebody has the lock
+     * @return the session, or empty if another session holds the lock
      */
     public static Optional<ControlSession> openIfFree(
             NodeDialer dialer,
@@ -132,7 +139,7 @@ public final class ControlSession implements AutoCloseable {
                 control -> control.execute(LOCK_IF_FREE).isTrue());
     }
 
-    /** How the lock is taken. */
+    /** A strategy for taking the node's lock. */
     @FunctionalInterface
     private interface Locking {
         boolean lock(ControlSession control) throws NodeException;
@@ -152,8 +159,8 @@ public final class ControlSession implements AutoCloseable {
         boolean opened = false;
         try {
             ControlSession control = new ControlSession(address, session, mine, guard, step);
-            // Looked at before anybody is terminated, too: a late one must not end a newer one's
-            // session.
+            // Also check the promise before terminating any session: an outdated decider must not
+            // terminate a newer decider's session.
             control.refuseHigher();
             if (locking.lock(control)) {
                 control.refuseHigher();
@@ -175,7 +182,7 @@ public final class ControlSession implements AutoCloseable {
         }
     }
 
-    /** The login of a control session. */
+    /** Returns the login parameters for a control session. */
     public static Login login(ClusterSpec.Role role) {
         return new Login(role, DATABASE, APPLICATION_NAME, false);
     }
@@ -192,13 +199,16 @@ public final class ControlSession implements AutoCloseable {
         }
     }
 
-    /** Sends one statement, the lease checked before. */
+    /** Checks the lease, and then executes one statement. */
     public Rows execute(String sql) throws NodeException {
         guard.check(step);
         return session.query(sql, step);
     }
 
-    /** Sends a statement and looks right after it, without a wait in between. */
+    /**
+     * Checks the lease, and then sends a statement together with read-only queries that run right
+     * after it, without a round trip in between.
+     */
     public List<Rows> execute(String sql, String... looks) throws NodeException {
         guard.check(step);
         List<String> all = new ArrayList<>(List.of(looks));
@@ -207,23 +217,24 @@ public final class ControlSession implements AutoCloseable {
     }
 
     /**
-     * The node's promise, from the file: the loaded value can be set by any role in its session.
+     * Returns the node's promise, read from its configuration files, because any role can override
+     * the loaded value in its own session.
      */
     public Promise promised() throws NodeException {
         return Promise.parse(fileSetting(Promise.SETTING));
     }
 
     /**
-     * A setting as the configuration files have it now, whether loaded or not; null when none sets
-     * it.
+     * Returns a setting's current value in the configuration files, whether or not it has been
+     * loaded, or null if no file sets it.
      */
     public @Nullable String fileSetting(String name) throws NodeException {
         return execute(FileSettings.query(name)).single();
     }
 
     /**
-     * Settings as the configuration files have them now, whether loaded or not; those that no file
-     * sets are left out.
+     * Returns the current values of settings in the configuration files, whether or not they have
+     * been loaded. Settings that no file sets are omitted.
      */
     public Map<String, String> fileSettings(String... names) throws NodeException {
         Rows rows = execute(FileSettings.query(List.of(names)));
@@ -238,12 +249,13 @@ public final class ControlSession implements AutoCloseable {
     }
 
     /**
-     * Writes this session's promise to the node. A promise never goes down (I12): the session was
-     * refused if the node had a higher one when the lock was taken, and the lock keeps others out.
+     * Writes this session's promise to the node. This never lowers the promise (I12): the session
+     * would not have opened if the node had a higher one when the lock was taken, and the lock
+     * excludes other sessions.
      */
     public void raisePromise() throws NodeException {
         if (promised.equals(mine)) {
-            // Raised before, by this decider: the file is rewritten and synced for nothing.
+            // This decider has already raised the promise, so avoid rewriting and syncing the file.
             return;
         }
         set(Promise.SETTING, mine.toString());
@@ -251,8 +263,8 @@ public final class ControlSession implements AutoCloseable {
     }
 
     /**
-     * Writes the node's promise as it stands: nothing changes, and the node's files are proven to
-     * take a setting.
+     * Rewrites the node's current promise unchanged, which proves that the node can write a setting
+     * to its configuration files.
      */
     public void rewritePromise() throws NodeException {
         if (!promised.equals(Promise.NONE)) {
@@ -260,15 +272,15 @@ public final class ControlSession implements AutoCloseable {
         }
     }
 
-    /** {@code ALTER SYSTEM SET}; it is not loaded before {@link #reload}. */
+    /** Runs {@code ALTER SYSTEM SET}. The value takes effect only after {@link #reload}. */
     public void set(String setting, String value) throws NodeException {
         execute("alter system set " + setting + " = " + Sql.literal(value));
     }
 
     /**
-     * {@code SET} for this session alone; told again it is not sent again.
+     * Runs {@code SET} for this session only, unless this method has already set the same value.
      *
-     * @param value a word that needs no quotes
+     * @param value a value that needs no quoting
      */
     public void setOnce(String setting, String value) throws NodeException {
         if (!value.equals(own.get(setting))) {
@@ -277,15 +289,16 @@ public final class ControlSession implements AutoCloseable {
         }
     }
 
-    /** {@code ALTER SYSTEM RESET}. */
+    /** Runs {@code ALTER SYSTEM RESET} for a setting. */
     public void reset(String setting) throws NodeException {
         execute("alter system reset " + setting);
     }
 
     /**
-     * Asks the postmaster to read its files again; it does so later (see each step's wait).
+     * Signals the postmaster to reload its configuration files. The reload is asynchronous, so each
+     * step waits for its own effect.
      *
-     * @throws NodeException also when it could not be asked
+     * @throws NodeException if the statement fails or the postmaster could not be signaled
      */
     public void reload() throws NodeException {
         if (!execute("select pg_reload_conf()").isTrue()) {
@@ -294,27 +307,27 @@ public final class ControlSession implements AutoCloseable {
         }
     }
 
-    /** Whose node this is. */
+    /** Returns the address of the node to which this session is connected. */
     public NodeAddress address() {
         return address;
     }
 
-    /** In whose name it acts. */
+    /** Returns the promise of the decider on whose behalf this session acts. */
     public Promise mine() {
         return mine;
     }
 
-    /** The time-out of each statement. */
+    /** Returns the timeout of each statement. */
     public Duration step() {
         return step;
     }
 
-    /** Whether the connection still stands. */
+    /** Returns whether the connection is still open. */
     public boolean isOpen() {
         return session.isOpen();
     }
 
-    /** Disconnects at once, which is what gives the lock back. */
+    /** Disconnects immediately, which releases the lock. */
     @Override
     public void close() {
         session.abort();

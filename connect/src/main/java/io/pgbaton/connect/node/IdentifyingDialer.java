@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Opens sessions to identified servers only (docs/failover.md, I16). The check runs on the session
- * that is returned, so an address that changes its meaning later cannot redirect that session.
- * Addresses with a name that the cluster file does not declare as a node are not checked.
- * Thread-safe.
+ * that is returned, so that session stays with the checked server even if the address later points
+ * to another one. An address is not checked if the cluster file does not declare its name as a
+ * node. Thread-safe.
  */
 public final class IdentifyingDialer implements NodeDialer {
 
@@ -27,15 +27,19 @@ public final class IdentifyingDialer implements NodeDialer {
     private final Map<NodeAddress, String> peers = new ConcurrentHashMap<>();
 
     /**
-     * @param servers supplies null while servers are not identified
+     * Creates a dialer that does not report server changes.
+     *
+     * @param servers supplies the identified servers, or null while servers are not identified
      */
     public IdentifyingDialer(NodeDialer dialer, Supplier<@Nullable KnownServers> servers) {
         this(dialer, servers, _ -> {});
     }
 
     /**
-     * @param servers supplies null while servers are not identified
-     * @param onChange receives a node's name when another server than the recorded one answers,
+     * Creates a dialer that reports server changes.
+     *
+     * @param servers supplies the identified servers, or null while servers are not identified
+     * @param onChange receives a node's name when a server other than the recorded one answers,
      *     which includes a restart; must not block
      */
     public IdentifyingDialer(
@@ -85,7 +89,10 @@ public final class IdentifyingDialer implements NodeDialer {
         }
     }
 
-    /** A ping cannot identify a server, so it goes to where the latest identified session went. */
+    /**
+     * Pings the numeric address of the latest identified session, because a ping cannot itself
+     * identify a server.
+     */
     @Override
     public void ping(NodeAddress address, Login login, Duration timeout) throws NodeException {
         String peer = peers.getOrDefault(address, address.host());

@@ -4,11 +4,13 @@ import io.pgbaton.cluster.spec.ClusterSpec.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to log in: a role, the database and the application_name.
+ * The parameters for logging in to PostgreSQL: role, database and {@code application_name}.
  *
- * @param replication whether to speak the replication protocol ({@code replication=database})
- * @param password as a person gave it, empty for none; null: the role's file has it
- * @param options the further parameters of a user's connection string; null for pgbaton's own roles
+ * @param replication whether to use the replication protocol ({@code replication=database})
+ * @param password the password that the user supplied, empty for none, or null to read the role's
+ *     password file
+ * @param options the other parameters of a user's connection string, or null for pgbaton's own
+ *     roles
  */
 public record Login(
         Role role,
@@ -21,12 +23,15 @@ public record Login(
     /** The SQLSTATE of a login whose password is wrong or missing. */
     public static final String INVALID_PASSWORD = "28P01";
 
-    /** With the password of the role's file. */
+    /** Creates a login that uses the role's password file. */
     public Login(Role role, String database, String applicationName, boolean replication) {
         this(role, database, applicationName, replication, null, null);
     }
 
-    /** Of the control role, to look and change nothing: it takes no lock (I11). */
+    /**
+     * Returns a login of the control role for a session that only reads, and therefore takes no
+     * lock (I11).
+     */
     public static Login look(Role role, String database) {
         return new Login(role, database, "pgbaton-look", false);
     }

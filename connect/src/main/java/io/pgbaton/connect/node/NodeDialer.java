@@ -3,24 +3,25 @@ package io.pgbaton.connect.node;
 import io.pgbaton.cluster.access.NodeAddress;
 import java.time.Duration;
 
-/** Opens sessions on nodes; each direct, never through a pooler. */
+/** Opens sessions on nodes. Each session is a direct connection, never through a pooler. */
 public interface NodeDialer {
 
     /**
-     * Opens a session.
+     * Opens a session on a node.
      *
-     * @param timeout for TCP, authentication and start-up together; past it a connection that still
-     *     comes about is closed again
-     * @throws NodeException says how it failed
+     * @param timeout the limit for TCP, authentication and startup together; a connection that
+     *     completes later is closed
+     * @throws NodeException if the connection fails; its kind says how
      */
     Session connect(NodeAddress address, Login login, Duration timeout) throws NodeException;
 
     /**
-     * Returns once the node's postmaster has taken a new connection, which goes no further. Where
-     * it was asked to read its files earlier it has done so by then [T13].
+     * Returns once the node's postmaster has accepted a new connection, which is not used any
+     * further. By then the postmaster has processed any configuration reload that was requested
+     * earlier [T13].
      *
-     * @param login what a dialer needs that can tell by a whole session only
-     * @throws NodeException says how it failed
+     * @param login the login for implementations that can check this only by opening a full session
+     * @throws NodeException if the connection fails; its kind says how
      */
     default void ping(NodeAddress address, Login login, Duration timeout) throws NodeException {
         connect(address, login, timeout).abort();

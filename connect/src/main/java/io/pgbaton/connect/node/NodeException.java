@@ -2,32 +2,39 @@ package io.pgbaton.connect.node;
 
 import org.jspecify.annotations.Nullable;
 
-/** A connect or a statement that failed, told apart as the verdict needs it. */
+/**
+ * Thrown when a connection attempt or a statement fails. The failure is classified as failure
+ * detection (the verdict) requires.
+ */
 public final class NodeException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final Kind kind;
     private final @Nullable String sqlState;
 
-    /** How it failed. */
+    /** The way in which a connection attempt or a statement failed. */
     public enum Kind {
-        /** A new connect was refused, or reset before authentication: nobody listens. */
+        /** A new connection was refused, or reset before authentication: no server is listening. */
         REFUSED,
-        /** SQLSTATE 57P03: starting up, shutting down or recovering. */
+        /** The server is starting up, shutting down or recovering (SQLSTATE 57P03). */
         RESTARTING,
-        /** Nothing came back in time; also no route. */
+        /** No response arrived in time, or there is no route to the host. */
         SILENT,
-        /** The server lives and will not have us (authentication, too many connections). */
+        /**
+         * The server is running but rejected the login, for example because authentication failed
+         * or there are too many connections.
+         */
         REJECTED,
         /**
-         * Nobody was dialled: our own password file cannot be used. It says nothing about the node.
+         * No connection was attempted, because pgbaton's own password file is unusable. This is no
+         * evidence about the node.
          */
         NOT_DIALLED,
-        /** A server answers at the node's address, and is not identified as that node (I16). */
+        /** A server answers at the node's address, but is not identified as that node (I16). */
         UNIDENTIFIED,
-        /** An open session broke. */
+        /** The connection of an open session was lost. */
         BROKEN,
-        /** The server answered the statement with an error; the session goes on. */
+        /** The server returned an error for the statement. The session remains usable. */
         SQL
     }
 
@@ -46,7 +53,7 @@ public final class NodeException extends Exception {
         return kind;
     }
 
-    /** The SQLSTATE, where the server sent one. */
+    /** Returns the SQLSTATE, or null if the server sent none. */
     public @Nullable String sqlState() {
         return sqlState;
     }

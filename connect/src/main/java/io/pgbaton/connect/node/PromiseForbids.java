@@ -2,7 +2,10 @@ package io.pgbaton.connect.node;
 
 import io.pgbaton.cluster.domain.Promise;
 
-/** A node has promised itself to a newer decider or epoch: this decider must leave it alone. */
+/**
+ * Thrown when a node has a promise to a newer decider or epoch, so this decider must not change the
+ * node.
+ */
 public final class PromiseForbids extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a statement; every value in PostgreSQL's text form.
+ * The result of an SQL statement, with every value in PostgreSQL's text format.
  *
  * @param columns the column names, in order
- * @param values row by row
+ * @param values the rows, each a list of column values
  */
 public record Rows(List<String> columns, List<List<@Nullable String>> values) {
 
@@ -19,7 +19,7 @@ public record Rows(List<String> columns, List<List<@Nullable String>> values) {
         return values.size();
     }
 
-    /** The value in a row under a column's name; null for SQL NULL. */
+    /** Returns the value of the named column in a row, or null for SQL NULL. */
     public @Nullable String get(int row, String column) {
         int index = columns.indexOf(column);
         if (index < 0) {
@@ -28,12 +28,12 @@ public record Rows(List<String> columns, List<List<@Nullable String>> values) {
         return values.get(row).get(index);
     }
 
-    /** The first value of the first row; null for SQL NULL or no row. */
+    /** Returns the first value of the first row, or null if it is SQL NULL or there is no row. */
     public @Nullable String single() {
         return values.isEmpty() ? null : values.getFirst().getFirst();
     }
 
-    /** Whether the first value of the first row is true ({@code t}). */
+    /** Returns whether the first value of the first row is true ({@code t}). */
     public boolean isTrue() {
         String value = single();
         return "t".equals(value) || "true".equals(value);

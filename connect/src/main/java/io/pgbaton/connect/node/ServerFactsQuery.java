@@ -8,10 +8,10 @@ import io.pgbaton.cluster.domain.StartToken;
 import java.time.Duration;
 import java.util.List;
 
-/** The read-only statement by which a server identifies itself. It needs no grant. */
+/** The read-only query by which a server identifies itself. It needs no special privileges. */
 public final class ServerFactsQuery {
 
-    /** The statement; it returns one row. */
+    /** The text of the identification query, which returns one row. */
     public static final String SQL =
             """
             select %s::text as started, %s as socket,
@@ -30,7 +30,9 @@ public final class ServerFactsQuery {
 
     private ServerFactsQuery() {}
 
-    /** Runs the statement in a session. */
+    /**
+     * Runs the identification query in a session, and returns what the server reports about itself.
+     */
     public static ServerFacts read(Session session, Duration timeout) throws NodeException {
         Rows rows = session.query(SQL, timeout);
         return parse(
@@ -39,7 +41,7 @@ public final class ServerFactsQuery {
     }
 
     /**
-     * Parses the columns of the statement's row.
+     * Parses the columns of the identification query's row.
      *
      * @param peer the numeric address that the client connected to
      */

@@ -7,29 +7,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to one node (or pool console). One call at a time, and the next statement only
- * after the answer to the last, but for those that are given together. Thread-safe in so far as
- * calls are serialised.
+ * A connection to one node or to a pool's admin console. A statement is sent only after the
+ * previous one has been answered, unless several are passed in one call. Thread-safe in the sense
+ * that calls are serialized.
  */
 public interface Session extends AutoCloseable {
 
     /**
-     * Sends one statement by the simple protocol and waits for its answer.
+     * Sends one statement using the simple query protocol, and waits for its result.
      *
-     * @param timeout past it the connection is aborted, because a statement that was sent may still
-     *     run: nothing is ever repeated on another session (I11)
-     * @throws NodeException says how it failed; anything but {@link NodeException.Kind#SQL} means
-     *     that this session is over
+     * @param timeout the time after which the connection is aborted; the statement may still run,
+     *     so it is never retried in another session (I11)
+     * @throws NodeException if the statement fails; any kind other than {@link
+     *     NodeException.Kind#SQL} means that the session has ended
      */
     Rows query(String sql, Duration timeout) throws NodeException;
 
     /**
-     * Sends several statements together, which are executed one after the other, each in a
-     * transaction of its own. Whatever was sent may still run after a time-out. So on a node only
-     * the first may change anything, and the others look at what came of it. A pool's console may
-     * be given pauses alone: one that comes late is found by the next look at the pool.
+     * Sends several statements together. The server executes them in order, each in its own
+     * transaction. Any of them may still run after a timeout. On a node, only the first may
+     * therefore change anything, and the others must only read its effects. A pool's admin console
+     * may be sent a batch of only {@code PAUSE} commands, because the next check of the pool
+     * detects a pause that took effect late.
      *
-     * @return the answers, in order
+     * @return the results, in order
      */
     default List<Rows> query(List<String> statements, Duration timeout) throws NodeException {
         List<Rows> answers = new ArrayList<>(statements.size());
@@ -39,12 +40,15 @@ public interface Session extends AutoCloseable {
         return answers;
     }
 
-    /** Called once, from a thread that must not block, as soon as the connection is gone. */
+    /**
+     * Registers an action that runs once, as soon as the connection is closed. The action must not
+     * block its thread.
+     */
     void onClosed(Runnable action);
 
     boolean isOpen();
 
-    /** The server's process id of it. */
+    /** Returns the process ID of this session's server backend. */
     int backendPid();
 
     /** Returns the numeric address that the session is connected to; empty if unknown. */
@@ -52,17 +56,22 @@ public interface Session extends AutoCloseable {
         return "";
     }
 
-    /** When the server's certificate ends; null where it has shown none. */
+    /**
+     * Returns the expiry time of the server's certificate, or null if the server presented none.
+     */
     default @Nullable Instant certifiedUntil() {
         return null;
     }
 
-    /** Closes without waiting for anything in flight: the socket is gone when this returns. */
+    /**
+     * Closes the connection without waiting for statements in flight. The socket is closed when
+     * this method returns.
+     */
     void abort();
 
     /**
-     * Closes in good order, and waits for nothing: a server takes some milliseconds to end one. One
-     * that takes long is aborted. Never throws.
+     * Closes the session gracefully, without waiting for the few milliseconds that the server needs
+     * to end it. If closing takes too long, the connection is aborted. Never throws.
      */
     @Override
     void close();

@@ -2,16 +2,22 @@ package io.pgbaton.connect.node;
 
 import org.jspecify.annotations.Nullable;
 
-/** Why PostgreSQL has invalidated a replication slot, whose {@code wal_status} is then "lost". */
+/**
+ * Explains why PostgreSQL has invalidated a replication slot, whose {@code wal_status} is then
+ * "lost".
+ */
 public final class SlotInvalidation {
 
-    /** An SQL expression over {@code pg_replication_slots s}; null before PostgreSQL 17. */
+    /**
+     * An SQL expression over {@code pg_replication_slots s} for the invalidation reason. It yields
+     * NULL before PostgreSQL 17.
+     */
     public static final String REASON = "to_jsonb(s) ->> 'invalidation_reason'";
 
     private SlotInvalidation() {}
 
     /**
-     * The setting or event that caused it.
+     * Returns the setting or event that caused a slot's invalidation.
      *
      * @param reason the value of {@link #REASON}
      */

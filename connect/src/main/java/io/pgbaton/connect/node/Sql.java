@@ -3,15 +3,17 @@ package io.pgbaton.connect.node;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** Writes values into SQL text; the simple protocol has no parameters. */
+/** Quotes values for use in SQL text, because the simple query protocol has no parameters. */
 public final class Sql {
 
     private Sql() {}
 
     /**
-     * A string literal, safe with {@code standard_conforming_strings} on (the default).
+     * Returns a value as a string literal. The result is safe if {@code
+     * standard_conforming_strings} is on, which is the default.
      *
-     * @throws IllegalArgumentException for a NUL character, which PostgreSQL cannot hold
+     * @throws IllegalArgumentException if the value contains a NUL character, which PostgreSQL
+     *     cannot store
      */
     public static String literal(String value) {
         if (value.indexOf('\0') >= 0) {
@@ -20,14 +22,14 @@ public final class Sql {
         return '\'' + value.replace("'", "''") + '\'';
     }
 
-    /** A parenthesised list of literals, for IN. */
+    /** Returns a parenthesized list of string literals, for use with {@code IN}. */
     public static String literals(Collection<String> values) {
         return values.stream().map(Sql::literal).collect(Collectors.joining(", ", "(", ")"));
     }
 
     /**
-     * A parenthesised list of roles, for {@code oid IN}. A statement with a role that does not
-     * exist is refused by the server.
+     * Returns a parenthesized list of roles, for use with {@code oid IN}. The server rejects the
+     * statement if one of the roles does not exist.
      */
     public static String roles(Collection<String> names) {
         return names.stream()
@@ -35,7 +37,7 @@ public final class Sql {
                 .collect(Collectors.joining(", ", "(", ")"));
     }
 
-    /** A value of a keyword/value connection string (libpq, "Connection Strings"). */
+    /** Quotes a value for a keyword/value connection string (libpq, "Connection Strings"). */
     public static String conninfoValue(String value) {
         return '\'' + value.replace("\\", "\\\\").replace("'", "\\'") + '\'';
     }

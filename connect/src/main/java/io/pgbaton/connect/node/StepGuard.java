@@ -2,18 +2,25 @@ package io.pgbaton.connect.node;
 
 import java.time.Duration;
 
-/** Asked before every statement that changes a node: is the lease still surely ours? (I1) */
+/**
+ * Verifies, before every statement that changes a node, that this decider certainly still holds the
+ * lease (I1).
+ */
 @FunctionalInterface
 public interface StepGuard {
 
     /**
-     * Returns when a step that takes at most this long ends while the lease still has its margin.
+     * Returns normally if a step of at most the given duration will end while the lease still has
+     * its safety margin.
      *
-     * @throws LeadershipLost otherwise; nothing may be sent any more
+     * @throws LeadershipLost otherwise; no further statement may then be sent
      */
     void check(Duration step);
 
-    /** The lease is lost or too near its end: whoever decides now, it is not surely us. */
+    /**
+     * Thrown when the lease is lost or too close to expiry, so this coordinator may no longer be
+     * the decider.
+     */
     final class LeadershipLost extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -20,7 +20,10 @@ public final class TypedLogin {
 
     private static final Duration USUAL_PATIENCE = Duration.ofSeconds(5);
 
-    /** A role has such a file, and nobody opens it where the password is given. */
+    /**
+     * A placeholder for the password file that every role must name. It is never opened, because
+     * the login carries the password.
+     */
     private static final Path NO_FILE = Path.of("/dev/null");
 
     private final ConnectionString string;
@@ -31,8 +34,12 @@ public final class TypedLogin {
     private final Duration patience;
 
     /**
-     * @param database where the string names none; null: the one that is called like the role
-     * @throws IllegalArgumentException with what is wrong and what to do
+     * Creates the login for a connection string.
+     *
+     * @param database the database to use if the string names none, or null for the database named
+     *     after the role
+     * @throws IllegalArgumentException if a parameter is invalid; the message says why and what to
+     *     do
      */
     public TypedLogin(ConnectionString string, @Nullable String database) {
         String user = string.value("user").orElse(System.getProperty("user.name"));
@@ -67,24 +74,25 @@ public final class TypedLogin {
         return database;
     }
 
-    /** The database that psql would connect to. */
+    /** Returns the database to which psql would connect with this connection string. */
     public String databaseOfPsql() {
         return string.value("dbname").orElse(user());
     }
 
-    /** How long a login may take: {@code connect_timeout}. */
+    /** Returns the login timeout, which is set by {@code connect_timeout}. */
     public Duration patience() {
         return patience;
     }
 
-    /** At one server, in the string's database. */
+    /** Returns the login for one server, in the connection string's database. */
     public Login at(NodeAddress server, String applicationName) {
         return at(server, database, applicationName);
     }
 
     /**
-     * At one server, which need not be among those of the string. Where the password file has no
-     * line for it, that for a server of the string counts: a cluster's nodes have the same roles.
+     * Returns the login for a database on one server, which need not be listed in the connection
+     * string. If the password file has no entry for that server, the entry for a listed server is
+     * used, because all nodes of a cluster have the same roles.
      */
     public Login at(NodeAddress server, String otherDatabase, String applicationName) {
         String password =
@@ -107,7 +115,7 @@ public final class TypedLogin {
                 passFile, user(), forDatabase, servers.stream().flatMap(this::inPassFile).toList());
     }
 
-    /** The hosts under which the password file may list a server. */
+    /** Returns the host names under which the password file may list a server. */
     private Stream<NodeAddress> inPassFile(NodeAddress server) {
         String name = string.hostName(server);
         return (UnixSockets.isDefault(name) ? Stream.of(name, "localhost") : Stream.of(name))

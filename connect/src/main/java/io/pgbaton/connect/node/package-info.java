@@ -1,4 +1,7 @@
-/** The port to PostgreSQL nodes: sessions, how connecting can fail, the locked control session. */
+/**
+ * The interface to PostgreSQL nodes: sessions, the kinds of connection failure, and the locked
+ * control session.
+ */
 @NullMarked
 package io.pgbaton.connect.node;
 

@@ -4,21 +4,25 @@ import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.spec.Hosts;
 
 /**
- * A node as pgpool knows it.
+ * A PostgreSQL node as configured in pgpool-II.
  *
- * @param id the number that it has in pgpool.conf ({@code backend_hostname0}: 0)
- * @param host a name, an address, or the folder of a unix socket
- * @param application what pgpool.conf says that its standby calls itself; empty: nothing
- * @param attached whether pgpool uses it
+ * @param id the backend's number in pgpool.conf, such as 0 for {@code backend_hostname0}
+ * @param host a host name, an IP address, or the directory of a Unix socket
+ * @param application the {@code backend_application_name} from pgpool.conf, or empty if it is not
+ *     set
+ * @param attached whether pgpool uses the backend
  */
 public record Backend(int id, String host, int port, String application, boolean attached) {
 
-    /** {@code host:port}, as pgpool.conf has them. */
+    /** Returns {@code host:port}, as written in pgpool.conf. */
     public String endpoint() {
         return ServerAddress.endpoint(host, port);
     }
 
-    /** Whether it is on pgpool's own host, by a unix socket or the loopback. */
+    /**
+     * Returns whether the backend is on pgpool's own host, reached by a Unix socket or a loopback
+     * address.
+     */
     boolean local() {
         return host.startsWith("/") || Hosts.loopback(host);
     }

@@ -5,24 +5,29 @@ import java.time.LocalDateTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pgpool tells of a node that it does not use any more, all by its own clock. It does not
- * tell who took the node out, but its doings leave traces that a person's do not.
+ * The times that pgpool-II reports about a detached backend, all by pgpool's own clock. pgpool does
+ * not report whether it or an operator detached the backend, but an automatic detach leaves
+ * evidence that a manual one does not.
  *
- * @param at when it ceased to use the node
- * @param failedCheck when a health check of the node failed last, retries included; null: never
- * @param led since when it leads to its primary; where it knows none, since when it uses others
- * @param rash whether it gives up nodes for more reasons than a failed check
+ * @param at the time at which the backend was detached
+ * @param failedCheck the time of the backend's last failed health check, including retries, or null
+ *     if none has failed
+ * @param led the time since which pgpool has routed to its primary or, if it has none, the latest
+ *     status change of an attached backend
+ * @param rash whether pgpool is configured to detach backends for reasons other than a failed
+ *     health check
  */
 public record Departure(
         LocalDateTime at, @Nullable LocalDateTime failedCheck, LocalDateTime led, boolean rash) {
 
-    /** Between a failed check and its consequence. */
+    /** The longest time between a failed health check and the detach that it causes. */
     private static final Duration CONSEQUENCE = Duration.ofSeconds(10);
 
     /**
-     * Whether a person took it out ({@code pcp_detach_node}).
+     * Returns whether an operator detached the backend, using {@code pcp_detach_node}.
      *
-     * @param streams whether the node is well: a rash pgpool gives up those that are not
+     * @param streams whether the standby is healthy; if {@code rash} is set, pgpool itself detaches
+     *     unhealthy ones
      */
     public boolean byPerson(boolean streams) {
         boolean withThePrimary = !at.isAfter(led.plusSeconds(1));

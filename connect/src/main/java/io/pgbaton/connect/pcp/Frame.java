@@ -7,15 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A packet of PCP: a type, a length that counts itself, and mostly texts that end in NUL
- * (pgpool-II, src/libs/pcp/pcp.c).
+ * A packet of pgpool-II's PCP protocol: a type, a length that includes its own four bytes, and a
+ * payload that usually consists of NUL-terminated strings (pgpool-II, src/libs/pcp/pcp.c).
  */
 record Frame(char type, byte[] payload) {
 
-    /** Of the largest that a pgpool sends on its own, by far; more is no PCP. */
+    /**
+     * The maximum payload size in bytes. pgpool's packets are far smaller, so a larger one is not
+     * PCP.
+     */
     static final int LONGEST = 65_536;
 
-    /** A request; one of more than 259 bytes is refused (pcp_worker.c). */
+    /** Encodes a PCP request. pgpool rejects a request of more than 259 bytes (pcp_worker.c). */
     static byte[] request(char type, String... texts) {
         ByteArrayOutputStream payload = new ByteArrayOutputStream();
         for (String text : texts) {
@@ -29,7 +32,7 @@ record Frame(char type, byte[] payload) {
                 .array();
     }
 
-    /** Its texts; what follows the last NUL is none. */
+    /** Returns the NUL-terminated strings in the payload. Bytes after the last NUL are ignored. */
     List<String> texts() {
         List<String> texts = new ArrayList<>();
         int begin = 0;
@@ -42,7 +45,10 @@ record Frame(char type, byte[] payload) {
         return texts;
     }
 
-    /** The words of an error: message and detail, each behind a letter that says which it is. */
+    /**
+     * Returns the message and detail of an error packet. In the payload, each field starts with a
+     * letter that identifies it.
+     */
     String error() {
         StringBuilder words = new StringBuilder();
         for (String text : texts()) {

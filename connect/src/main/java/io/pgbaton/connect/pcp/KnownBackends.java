@@ -12,15 +12,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Which backend of a pgpool is which node. Its numbers say nothing: people count from 1, leave gaps
- * and add nodes later. What identifies a backend is, in this order: host and port as the cluster
- * file writes them, the same server under another name, a unix socket on the node's own host, and
- * the name that the standby has in {@code backend_application_name}.
+ * Matches the backends of a pgpool-II to the cluster's nodes. Backend numbers cannot be used for
+ * this, because administrators count from 1, leave gaps and add nodes later. A backend is matched
+ * by, in this order: host and port as written in the cluster file, another name of the same server,
+ * a Unix socket on the node's own host, and the node's name in {@code backend_application_name}.
  *
- * @param nodes of the cluster
- * @param backends as pgpool has them
- * @param host pgpool's own
- * @param addresses the numeric addresses of a host; empty when it does not resolve
+ * @param nodes the cluster's nodes
+ * @param backends the backends that pgpool reports
+ * @param host the host on which pgpool runs
+ * @param addresses returns the numeric addresses of a host, or an empty set if the name does not
+ *     resolve
  */
 public record KnownBackends(
         List<Node> nodes,
@@ -33,14 +34,19 @@ public record KnownBackends(
         backends = List.copyOf(backends);
     }
 
-    /** The node that a backend is; empty when it is none of the cluster's. */
+    /**
+     * Returns the node that a backend refers to, or empty if it is not one of the cluster's nodes.
+     */
     public Optional<Node> node(Backend backend) {
         return found(node -> Hosts.key(node.endpoint()).equals(Hosts.key(backend.endpoint())))
                 .or(() -> found(node -> sameServer(node, backend)))
                 .or(() -> found(node -> node.name().equals(backend.application())));
     }
 
-    /** What of it cannot be led, or only by halves, with what to do; empty when all is well. */
+    /**
+     * Returns a message, with a remedy where there is one, for each missing, duplicate, detached or
+     * unknown backend. The list is empty if there is no such problem.
+     */
     public List<String> remarks() {
         List<String> remarks = new ArrayList<>();
         for (Node node : nodes) {
@@ -87,7 +93,10 @@ public record KnownBackends(
                 resolved(node.host()), resolved(backend.local() ? host : backend.host()));
     }
 
-    /** A host's own name often leads to its loopback there, as Debian's installer has it. */
+    /**
+     * Resolves a name, and replaces a loopback result with the addresses of pgpool's host. A host's
+     * own name often resolves to a loopback address there, as Debian's installer sets it up.
+     */
     private Set<String> resolved(String name) {
         Set<String> found = addresses.apply(name);
         return !found.contains(name) && found.stream().anyMatch(Hosts::loopback)

@@ -25,18 +25,24 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * A conversation with one pgpool: short, and over when its time is. pgpool answers an order when it
- * has noted it; whether it was carried out must be looked at (pgpool-II, src/pcp_con/pcp_worker.c).
- * Calls block.
+ * A short PCP session with one pgpool-II, limited by a single deadline. pgpool acknowledges a
+ * command as soon as it has registered it, so the caller must check whether the command took effect
+ * (pgpool-II, src/pcp_con/pcp_worker.c). Calls block.
  */
 public final class Pcp implements AutoCloseable {
 
     private static final int MOST_PACKETS = 10_000;
 
-    /** {@code NodeInfo}: host, port, status, quarantine, pg_status, weight, role, pg_role... */
+    /**
+     * The number of {@code NodeInfo} fields required: host, port, status, quarantine, pg_status,
+     * weight, role and pg_role.
+     */
     private static final int NODE_PARTS = 8;
 
-    /** Where the statistics of health checks have a node's state, and when a check failed last. */
+    /**
+     * The positions of the fields in a backend's health check statistics: status, role, last status
+     * change and last failed check.
+     */
     private static final int STATUS = 4;
 
     private static final int ROLE = 5;
@@ -44,13 +50,16 @@ public final class Pcp implements AutoCloseable {
 
     private static final int FAILED = 20;
 
-    /** {@code CON_DOWN} of BACKEND_STATUS (libpcp_ext.h). */
+    /** The value of {@code CON_DOWN} in pgpool's BACKEND_STATUS (libpcp_ext.h). */
     private static final String DOWN = "3";
 
-    /** {@code ROLE_PRIMARY} of SERVER_ROLE (libpcp_ext.h). */
+    /** The value of {@code ROLE_PRIMARY} in pgpool's SERVER_ROLE (libpcp_ext.h). */
     private static final String PRIMARY = "2";
 
-    /** In the JSON of a watchdog's members; its own comes first (watchdog.c). */
+    /**
+     * Matches a member's state in the JSON list of watchdog members. The responding member is
+     * listed first (watchdog.c).
+     */
     private static final Pattern STATE = Pattern.compile("\"StateName\"\\s*:\\s*\"([^\"]*)\"");
 
     private final NodeAddress address;
@@ -62,11 +71,11 @@ public final class Pcp implements AutoCloseable {
     }
 
     /**
-     * Connects and logs in.
+     * Connects to pgpool's PCP port and logs in.
      *
-     * @param address where PCP listens
-     * @param user of pcp.conf
-     * @param time for the whole conversation
+     * @param address the address at which PCP listens
+     * @param user a user from pcp.conf
+     * @param time the time limit for the whole session
      */
     public static Pcp open(NodeAddress address, Role user, Duration time) throws PcpFailure {
         String password = password(user);
@@ -81,7 +90,10 @@ public final class Pcp implements AutoCloseable {
         }
     }
 
-    /** Its settings by name, and what it thinks of each node; asks no node. */
+    /**
+     * Returns pgpool's settings, including its status for each backend. pgpool contacts no node to
+     * answer this.
+     */
     public PgpoolSettings settings() throws PcpFailure {
         Map<String, String> settings = new HashMap<>();
         for (List<String> item : items('B', "ProcessConfig")) {
@@ -93,24 +105,27 @@ public final class Pcp implements AutoCloseable {
     }
 
     /**
-     * The number of the node that it writes to; empty: it knows none. pgpool asks each node before
-     * it answers, which takes seconds where one is gone.
+     * Returns the number of the backend that pgpool uses as the primary, or empty if it has none.
+     * pgpool contacts every node before it responds, which takes seconds if one is down.
      */
     public OptionalInt primary() throws PcpFailure {
         List<List<String>> nodes = nodes(-1);
         return IntStream.range(0, nodes.size()).filter(i -> leads(nodes.get(i))).findFirst();
     }
 
-    /** Whether it writes to this node; it asks the node before it answers. */
+    /**
+     * Returns whether pgpool uses the given backend as the primary. pgpool contacts that node
+     * before it responds.
+     */
     public boolean leadsTo(int backend) throws PcpFailure {
         return nodes(backend).stream().anyMatch(Pcp::leads);
     }
 
     /**
-     * How it came not to use those of its nodes that it does not use, by their numbers. It writes
-     * lines to its log for each that is asked about.
+     * Returns the circumstances in which each detached backend was detached, by backend number.
+     * pgpool writes log lines for each backend that is queried.
      *
-     * @param backends the numbers of all
+     * @param backends the numbers of all backends
      * @param rash see {@link PgpoolSettings#rash}
      */
     public Map<Integer, Departure> departures(Collection<Integer> backends, boolean rash)
@@ -139,7 +154,10 @@ public final class Pcp implements AutoCloseable {
         return departures;
     }
 
-    /** Whether its watchdog has another member for its leader; refused where it has no watchdog. */
+    /**
+     * Returns whether another member is the leader of this pgpool's watchdog. pgpool rejects the
+     * request if it has no watchdog.
+     */
     public boolean follows() throws PcpFailure {
         Matcher state = STATE.matcher(String.join("", ask('W', "-1").texts()));
         if (!state.find()) {
@@ -148,7 +166,7 @@ public final class Pcp implements AutoCloseable {
         return state.group(1).equals("STANDBY");
     }
 
-    /** Has it use a node again; it looks for the primary anew then. */
+    /** Attaches a backend again, which makes pgpool search for the primary again. */
     public void attach(int backend) throws PcpFailure {
         ask('C', String.valueOf(backend));
     }
@@ -159,20 +177,23 @@ public final class Pcp implements AutoCloseable {
     }
 
     /**
-     * Has it write to a node from now on; nothing is promoted. It ends every session, and uses no
-     * other node until that is attached again.
+     * Makes pgpool use a backend as the primary, without promoting anything. pgpool closes all
+     * sessions, and uses no other backend until that backend is attached again.
      */
     public void lead(int backend) throws PcpFailure {
         ask('J', backend + " ", "n");
     }
 
-    /** Says good-bye, for pgpool complains of one who does not. */
+    /**
+     * Sends the termination message, because pgpool reports a session that ends without it, and
+     * closes the connection.
+     */
     @Override
     public void close() {
         try {
             wire.send(Frame.request('X'));
         } catch (PcpFailure e) {
-            // Then it is over already.
+            // The connection is already closed.
         }
         wire.close();
     }
@@ -197,7 +218,10 @@ public final class Pcp implements AutoCloseable {
         }
     }
 
-    /** Those that pgpool.conf leaves out have a place here, too. */
+    /**
+     * Returns the {@code NodeInfo} of one backend, or of all for -1. The full list also has an
+     * entry for each number that pgpool.conf skips.
+     */
     private List<List<String>> nodes(int backend) throws PcpFailure {
         List<List<String>> nodes = items('I', "NodeInfo", String.valueOf(backend));
         if (nodes.stream().anyMatch(node -> node.size() <= NODE_PARTS)) {
@@ -218,7 +242,10 @@ public final class Pcp implements AutoCloseable {
         return checks;
     }
 
-    /** By pgpool's clock and time zone; empty: never. */
+    /**
+     * Parses a time in pgpool's clock and time zone. Returns empty for an empty text, which means
+     * "never".
+     */
     private Optional<LocalDateTime> time(String text) throws PcpFailure {
         try {
             return text.isEmpty()
@@ -251,7 +278,10 @@ public final class Pcp implements AutoCloseable {
         return answer(type);
     }
 
-    /** It comes with the small letter of the request, but for J, which answers as D does. */
+    /**
+     * Reads the response to a request. Its type is the request's letter in lowercase, except that J
+     * is answered like D.
+     */
     private Frame answer(char request) throws PcpFailure {
         Frame frame = wire.receive();
         if (frame.type() == 'E') {

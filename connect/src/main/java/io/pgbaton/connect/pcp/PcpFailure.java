@@ -2,24 +2,26 @@ package io.pgbaton.connect.pcp;
 
 import org.jspecify.annotations.Nullable;
 
-/** A pgpool that did not do what it was asked; the message says what to do about it. */
+/** Thrown when a PCP request to pgpool-II fails. The message says what to do about it. */
 public final class PcpFailure extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final Kind kind;
 
-    /** How it failed. */
+    /** The way in which a PCP request failed. */
     public enum Kind {
         /**
-         * Nobody answered, or not to the end. So it is for a moment after each order, too: PCP
-         * starts anew then.
+         * pgpool did not respond, or its response was incomplete. This also happens briefly after
+         * each command, because the PCP process restarts.
          */
         SILENT,
-        /** It will not have us: the user, the password, or our own password file. */
+        /**
+         * The login failed, because of the user name, the password, or pgbaton's own password file.
+         */
         REJECTED,
-        /** It answered with an error. */
+        /** pgpool responded with an error. */
         REFUSED,
-        /** What came back is no answer of a pgpool's. */
+        /** The response is not a valid PCP response. */
         GARBLED
     }
 

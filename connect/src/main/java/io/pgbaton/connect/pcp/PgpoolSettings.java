@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A pgpool's settings as it tells them itself, with what speaks against them where somebody else
- * says who the primary is.
+ * The settings that a pgpool-II reports, with checks for those that conflict with pgbaton choosing
+ * the primary.
  */
 public record PgpoolSettings(Map<String, String> values) {
 
@@ -21,7 +21,7 @@ public record PgpoolSettings(Map<String, String> values) {
         values = Map.copyOf(values);
     }
 
-    /** The nodes in the order of their numbers, which may begin anywhere and have gaps. */
+    /** Returns the backends sorted by their numbers, which may start anywhere and have gaps. */
     public List<Backend> backends() {
         return values.keySet().stream()
                 .map(HOST::matcher)
@@ -32,14 +32,14 @@ public record PgpoolSettings(Map<String, String> values) {
                 .toList();
     }
 
-    /** Whether it is one of several that a watchdog keeps alike. */
+    /** Returns whether this pgpool is one of several that a watchdog keeps in sync. */
     public boolean watchdog() {
         return value("use_watchdog").equals("1");
     }
 
     /**
-     * Whether it gives up a node for more reasons than a failed health check of its own. With a
-     * watchdog the checks of the other members are enough.
+     * Returns whether pgpool detaches backends for reasons other than a failure of its own health
+     * check. With a watchdog, failed checks of the other members are enough.
      */
     public boolean rash() {
         return Stream.of(
@@ -50,7 +50,10 @@ public record PgpoolSettings(Map<String, String> values) {
                 .anyMatch(name -> value(name).equals("1"));
     }
 
-    /** Why it must not be led: an order would do harm, or nothing. */
+    /**
+     * Returns the reason why pgbaton must not manage this pgpool, because a PCP command would do
+     * harm or have no effect. Returns empty if there is no such reason.
+     */
     public Optional<String> obstacle() {
         if (!values.containsKey("backend_clustering_mode")) {
             return Optional.of("it is older than pgpool-II 4.2; update it");
@@ -74,7 +77,7 @@ public record PgpoolSettings(Map<String, String> values) {
                                         .formatted(backend.endpoint(), backend.id()));
     }
 
-    /** What should be set otherwise, each with its reason. */
+    /** Returns the recommended changes to pgpool.conf, each with its reason. */
     public List<String> advice() {
         List<String> advice = new ArrayList<>();
         if (!value("failover_command").isEmpty()) {

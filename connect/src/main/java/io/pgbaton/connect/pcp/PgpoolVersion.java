@@ -6,15 +6,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which versions of pgpool-II can be trusted to answer. In older ones PCP forgets its workers when
- * it starts anew after an order, and may hang then (release notes of 4.5.12, 4.6.7 and 4.7.2).
+ * Checks whether a pgpool-II version has a reliable PCP. In older versions, the PCP process loses
+ * track of its workers when it restarts after a command, and may then hang (release notes of
+ * 4.5.12, 4.6.7 and 4.7.2).
  */
 public final class PgpoolVersion {
 
     private static final Pattern NUMBER =
             Pattern.compile("(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?");
 
-    /** By line: the first version that is well. */
+    /** The first fixed patch version of each release series. */
     private static final Map<Integer, Integer> WELL = Map.of(4_005, 12, 4_006, 7, 4_007, 2);
 
     private static final int OLDEST = 4_005;
@@ -23,9 +24,9 @@ public final class PgpoolVersion {
     private PgpoolVersion() {}
 
     /**
-     * What to do about a version; empty when it is well, or says nothing.
+     * Returns advice to upgrade pgpool-II, or empty if the version has the fix or cannot be parsed.
      *
-     * @param version as {@code SHOW pool_version} has it: {@code 4.6.1 (chirikoboshi)}
+     * @param version the output of {@code SHOW pool_version}, such as {@code 4.6.1 (chirikoboshi)}
      */
     public static Optional<String> advice(String version) {
         Matcher number = NUMBER.matcher(version);

@@ -14,10 +14,13 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 
-/** A connection that is over when its time is, whatever it waits for then. */
+/** A PCP connection with a single deadline, after which anything that it is waiting for fails. */
 final class Wire implements AutoCloseable {
 
-    /** What a whole conversation may bring: a pgpool with 128 nodes tells a tenth of it. */
+    /**
+     * The maximum number of bytes received in one session. A pgpool with 128 backends sends a tenth
+     * of that.
+     */
     private static final int MOST = 8 << 20;
 
     private final NodeAddress address;
@@ -58,7 +61,7 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    /** The next packet that is not a notice. */
+    /** Reads the next packet, skipping notices. */
     Frame receive() throws PcpFailure {
         try {
             while (true) {
@@ -91,7 +94,7 @@ final class Wire implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            // It is gone either way.
+            // The socket is unusable either way.
             return;
         }
     }
@@ -114,7 +117,10 @@ final class Wire implements AutoCloseable {
         return (int) Math.min(millis, Integer.MAX_VALUE);
     }
 
-    /** A read that comes byte by byte must not begin its time anew with each. */
+    /**
+     * An input stream that limits each read to the time left until the deadline, so that a response
+     * arriving byte by byte cannot restart the timeout.
+     */
     private final class Timed extends InputStream {
         private final InputStream raw;
 

@@ -1,4 +1,7 @@
-/** pgpool-II's control protocol (PCP), as much of it as it takes to lead a pgpool. */
+/**
+ * A client for pgpool-II's control protocol (PCP), limited to what pgbaton needs to route a pgpool
+ * to the primary.
+ */
 @NullMarked
 package io.pgbaton.connect.pcp;
 

@@ -5,15 +5,21 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Ends a connection whose answer does not come to an end: its rows are kept in memory. */
+/**
+ * Closes a connection whose query result exceeds a size limit, because the rows are buffered in
+ * memory.
+ */
 final class AnswerLimit extends ChannelInboundHandlerAdapter {
 
-    /** Far more than any answer has that is asked for, such as all clients of a large pool. */
+    /**
+     * The maximum result size in bytes. It is far larger than any expected result, such as the list
+     * of all clients of a large pool.
+     */
     static final long MOST = 64L << 20;
 
     private final AtomicLong received = new AtomicLong();
 
-    /** The next answer begins. */
+    /** Resets the byte count for the next result. */
     void begin() {
         received.set(0);
     }

@@ -28,6 +28,8 @@ final class CertificateNames {
     private CertificateNames() {}
 
     /**
+     * Verifies that a server's certificate matches a host name or IP address.
+     *
      * @throws CertificateException if the certificate is not for this host
      */
     static void check(X509Certificate certificate, String host) throws CertificateException {
@@ -53,7 +55,10 @@ final class CertificateNames {
                 && InetAddress.ofLiteral(address).equals(InetAddress.ofLiteral(host));
     }
 
-    /** A wildcard stands for exactly the first label. */
+    /**
+     * Returns whether a certificate's name matches a host. A wildcard matches exactly the first
+     * label.
+     */
     private static boolean matches(String name, String host) {
         int dot = host.indexOf('.');
         return name.equalsIgnoreCase(host)
@@ -72,7 +77,10 @@ final class CertificateNames {
         return names;
     }
 
-    /** libpq uses the first one of the certificate, which is the last in this notation. */
+    /**
+     * Returns the common name that libpq uses: the first one in the certificate, which is the last
+     * one in RFC 2253 notation.
+     */
     private static List<String> commonName(X509Certificate certificate) {
         return ATTRIBUTE
                 .matcher(certificate.getSubjectX500Principal().getName())

@@ -12,7 +12,10 @@ import io.vertx.pgclient.SslMode;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** How one connection is encrypted, and what was wrong with the server's certificate. */
+/**
+ * The TLS configuration of one connection. It also records why the server's certificate was
+ * rejected, if it was.
+ */
 final class ClientTls {
 
     private final SslMode mode;
@@ -20,9 +23,9 @@ final class ClientTls {
     private final @Nullable X509ExtendedKeyManager identity;
 
     /**
-     * Reads the role's files.
+     * Reads the role's certificate and key files.
      *
-     * @param demanded whether this server takes nothing else
+     * @param demanded whether this server accepts only encrypted connections
      */
     ClientTls(Encryption encryption, boolean demanded) throws NodeException {
         this.mode = mode(encryption, demanded);
@@ -41,7 +44,10 @@ final class ClientTls {
         }
     }
 
-    /** Where it is only allowed, the dialer itself tries both ways. */
+    /**
+     * Maps {@code sslmode} to the client's mode. For {@code allow}, the dialer itself tries both
+     * without and with TLS.
+     */
     private static SslMode mode(Encryption encryption, boolean demanded) {
         return switch (encryption.mode()) {
             case DISABLE -> SslMode.DISABLE;
@@ -68,7 +74,10 @@ final class ClientTls {
         }
     }
 
-    /** In words that go on after the server's name; null where its certificate is good. */
+    /**
+     * Returns the problem with the server's certificate, as a phrase that follows the server's
+     * name, or null if there is none.
+     */
     @Nullable String flaw() {
         return trust == null ? null : CertificateFlaw.words(trust.refusal());
     }

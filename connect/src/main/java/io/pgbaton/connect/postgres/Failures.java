@@ -10,8 +10,9 @@ import java.net.NoRouteToHostException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the client's exceptions apart. Order matters: ConnectTimeoutException and
- * NoRouteToHostException look like refusals and are none.
+ * Classifies the PostgreSQL client's exceptions as {@link NodeException}s. The order of the checks
+ * matters: ConnectTimeoutException and NoRouteToHostException look like a refused connection but
+ * are not one.
  */
 final class Failures {
 

@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
 /**
- * How servers that do not prove who they are have asked for passwords, so that a stranger at the
- * address of a dead one gets none in clear text. Thread-safe.
+ * Remembers how each unverified server has asked for the password, so that an impostor at a failed
+ * node's address does not receive it in clear text. Thread-safe.
  */
 final class KnownLogins {
 
@@ -14,14 +14,18 @@ final class KnownLogins {
 
     private final Map<String, Boolean> hashed = new ConcurrentHashMap<>();
 
-    /** A server asked for proof of the password only, as with scram-sha-256 or md5. */
+    /**
+     * Records that a server has used challenge-response authentication, such as scram-sha-256 or
+     * md5.
+     */
     void asksForProof(String server) {
         hashed.put(server, true);
     }
 
     /**
-     * Whether a server may have the password itself, since it has never asked otherwise: its
-     * pg_hba.conf says {@code password}, {@code ldap} or {@code pam}.
+     * Returns whether a server may receive the password in clear text, which is the case if it has
+     * never used another method. Such a server has {@code password}, {@code ldap} or {@code pam} in
+     * its pg_hba.conf.
      */
     boolean mayAskInClear(String server) {
         Boolean before = hashed.putIfAbsent(server, false);

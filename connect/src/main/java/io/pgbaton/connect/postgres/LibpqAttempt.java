@@ -34,7 +34,10 @@ import javax.net.ssl.SSLSocket;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt of {@link LibpqDialer}: one socket, from the connect to the end of the start-up. */
+/**
+ * One connection attempt of {@link LibpqDialer}, on one socket, from connecting to the end of the
+ * startup phase.
+ */
 final class LibpqAttempt {
 
     private static final String CANNOT_CONNECT_NOW = "57P03";
@@ -46,7 +49,10 @@ final class LibpqAttempt {
     private boolean triedTls;
 
     /**
-     * @param known null if the server may always ask for the password in clear text
+     * Prepares a connection attempt.
+     *
+     * @param known the authentication methods that servers have used before, or null if this server
+     *     may always ask for the password in clear text
      */
     LibpqAttempt(NodeAddress address, Login login, @Nullable KnownLogins known) {
         this.address = address;
@@ -55,12 +61,12 @@ final class LibpqAttempt {
         this.known = known;
     }
 
-    /** Whether the attempt got as far as a TLS handshake. */
+    /** Returns whether the attempt got as far as a TLS handshake. */
     boolean triedTls() {
         return triedTls;
     }
 
-    /** Connects and logs in, or closes the socket. */
+    /** Connects and logs in. Closes the socket if that fails. */
     Session run(SocketAddress target, Demand tls, Duration timeout) throws NodeException {
         SocketChannel channel = open(target);
         CompletableFuture<Boolean> inTime = new CompletableFuture<>();
@@ -102,7 +108,10 @@ final class LibpqAttempt {
         }
     }
 
-    /** As in libpq, a Unix-domain socket never uses TLS, whatever {@code sslmode} is. */
+    /**
+     * Connects over a Unix-domain socket. As in libpq, such a connection never uses TLS, whatever
+     * {@code sslmode} is.
+     */
     private Session overUnixSocket(SocketChannel channel, UnixDomainSocketAddress socket)
             throws IOException, NodeException {
         if (Files.notExists(socket.getPath())) {

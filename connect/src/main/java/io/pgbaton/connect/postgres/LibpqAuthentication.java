@@ -24,9 +24,9 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers a server's authentication requests (PostgreSQL manual, "Message Flow" and "SASL
- * Authentication"). {@code require_auth}, {@code channel_binding} and {@code sslcertmode} are
- * enforced before anything derived from the password is sent. For one login.
+ * Answers a server's authentication requests during one login (PostgreSQL manual, "Message Flow"
+ * and "SASL Authentication"). {@code require_auth}, {@code channel_binding} and {@code sslcertmode}
+ * are enforced before anything derived from the password is sent.
  */
 final class LibpqAuthentication {
 
@@ -51,14 +51,20 @@ final class LibpqAuthentication {
 
     private boolean answered;
 
-    /** The exchange that is under way; null before it, and once the server has proved itself. */
+    /**
+     * The SCRAM exchange in progress; null before it starts and after the server has proved its
+     * identity.
+     */
     private @Nullable ScramClient scram;
 
     private boolean accepted;
 
     /**
-     * @param tls null on an unencrypted connection
-     * @param known null if the server is verified or local, and may always ask in clear text
+     * Prepares the authentication of one login.
+     *
+     * @param tls the TLS session, or null on an unencrypted connection
+     * @param known the authentication methods that servers have used before, or null if this server
+     *     is verified or local and may always ask for the password in clear text
      */
     LibpqAuthentication(
             NodeAddress address,
@@ -74,7 +80,7 @@ final class LibpqAuthentication {
         this.known = known;
     }
 
-    /** Whether the server has accepted the login, in a way that the options allow. */
+    /** Returns whether the server has accepted the login, using a method that the options allow. */
     boolean accepted() {
         return accepted;
     }
@@ -173,8 +179,12 @@ final class LibpqAuthentication {
     }
 
     /**
-     * @param method as {@code require_auth} names it
-     * @param bound whether the method proves that both sides see the same TLS connection
+     * Fails the login unless the client's options allow the authentication method that the server
+     * requests.
+     *
+     * @param method the method's name, as in {@code require_auth}
+     * @param bound whether the method uses channel binding, which proves that both sides see the
+     *     same TLS connection
      */
     private void allow(String method, boolean bound) throws NodeException {
         String asked =

@@ -61,7 +61,10 @@ public final class LibpqDialer implements NodeDialer {
         throw failure;
     }
 
-    /** With {@code allow} and {@code prefer}, a rejected connection is tried the other way. */
+    /**
+     * Connects to one TCP address. With {@code sslmode} {@code allow} a rejected connection is
+     * retried with TLS, and with {@code prefer} without it.
+     */
     private Session overTcp(
             NodeAddress address, SocketAddress target, Login login, Duration timeout)
             throws NodeException {
@@ -86,7 +89,8 @@ public final class LibpqDialer implements NodeDialer {
                 return attempt(address, login)
                         .run(target, first.triedTls() ? Demand.DISABLE : Demand.REQUIRE, timeout);
             } catch (NodeException second) {
-                // A server that wants a password this way has a line for this way only.
+                // If the second attempt fails on the password, pg_hba.conf accepts only that kind
+                // of connection, so report that error.
                 throw Login.INVALID_PASSWORD.equals(second.sqlState()) ? second : e;
             }
         }
@@ -97,7 +101,10 @@ public final class LibpqDialer implements NodeDialer {
         return new LibpqAttempt(address, login, verified ? null : knownLogins);
     }
 
-    /** pg_hba.conf has no line for the connection, PgBouncer requires TLS, or TLS itself failed. */
+    /**
+     * Returns whether switching TLS on or off may fix a failure: pg_hba.conf has no matching line,
+     * PgBouncer requires TLS, or TLS itself failed.
+     */
     private static boolean mayDependOnTls(NodeException e) {
         return INVALID_AUTHORIZATION.equals(e.sqlState())
                 || String.valueOf(e.getMessage()).contains("SSL required")

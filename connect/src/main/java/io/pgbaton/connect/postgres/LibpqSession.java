@@ -19,8 +19,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session of {@link LibpqDialer}; see {@link Session} for what it promises. A thread reads all
- * the time, so that a connection that the server closes is noticed between statements too.
+ * The {@link Session} implementation of {@link LibpqDialer}. A thread reads continuously, so a
+ * connection that the server closes is also detected between statements.
  */
 final class LibpqSession implements Session {
 
@@ -31,11 +31,13 @@ final class LibpqSession implements Session {
     private final @Nullable Instant certifiedUntil;
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
 
-    /** For the answer to the statement that was sent last. */
+    /** The future for the result of the most recently sent statement. */
     private volatile CompletableFuture<Rows> pending = new CompletableFuture<>();
 
     /**
-     * @param stream after the server's first ReadyForQuery
+     * Wraps a connection that has completed its startup phase.
+     *
+     * @param stream the message stream, positioned after the server's first ReadyForQuery
      * @param disconnect closes the socket without blocking
      */
     private LibpqSession(
@@ -107,7 +109,10 @@ final class LibpqSession implements Session {
         pending.completeExceptionally(end);
     }
 
-    /** Reads up to ReadyForQuery. Of several statements, the last one with rows is the answer. */
+    /**
+     * Reads messages up to ReadyForQuery. If the query had several statements, the result is that
+     * of the last one that returns rows.
+     */
     private void readAnswer() throws IOException, NodeException {
         List<String> columns = List.of();
         List<List<@Nullable String>> values = new ArrayList<>();
@@ -148,7 +153,7 @@ final class LibpqSession implements Session {
         List<String> names = new ArrayList<>();
         for (int left = description.body().getShort(); left > 0; left--) {
             names.add(description.string());
-            // Table, column number, type, size, modifier and format.
+            // Skip the table, column number, type, size, modifier and format.
             description.bytes(18);
         }
         return names;
@@ -204,7 +209,7 @@ final class LibpqSession implements Session {
                 stream.send('X');
             }
         } catch (IOException _) {
-            // The connection is gone already.
+            // The connection is already closed.
         }
         abort();
     }

@@ -82,7 +82,10 @@ final class LibpqTls {
         return secured;
     }
 
-    /** libpq verifies in every mode if it has a root certificate. */
+    /**
+     * Returns whether the server's certificate must be verified. libpq verifies it in every mode if
+     * a root certificate exists.
+     */
     private static boolean verifies(Encryption encryption) {
         Path root = encryption.rootCert();
         return encryption.verifies() || (root != null && Files.exists(root));
@@ -109,7 +112,10 @@ final class LibpqTls {
         }
     }
 
-    /** Java sends only names that are valid in DNS, which excludes an underscore. */
+    /**
+     * Returns the host name to send for SNI, if any. Java sends only valid DNS names, which
+     * excludes names with an underscore.
+     */
     private static List<SNIServerName> serverNames(ClientOptions options) {
         String host = options.hostName();
         return options.tls().sni()

@@ -13,15 +13,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Reads and writes the messages of protocol 3.0 (PostgreSQL manual, "Message Formats"). One thread
- * may read while another writes.
+ * Reads and writes the messages of PostgreSQL's protocol 3.0 (PostgreSQL manual, "Message
+ * Formats"). One thread may read while another writes.
  */
 final class MessageStream {
 
     /** A message from the server; reading its fields advances the body. */
     record Message(char type, ByteBuffer body) {
 
-        /** The next zero-terminated string. */
+        /** Reads the next zero-terminated string. */
         String string() {
             ByteArrayOutputStream text = new ByteArrayOutputStream();
             for (byte next = body.get(); next != 0; next = body.get()) {
@@ -43,7 +43,7 @@ final class MessageStream {
             return new String(bytes(length), StandardCharsets.UTF_8);
         }
 
-        /** The content of an ErrorResponse. */
+        /** Parses this message as an ErrorResponse. */
         ServerError error() {
             Map<Character, String> fields = new HashMap<>();
             for (byte code = body.get(); code != 0; code = body.get()) {
@@ -96,7 +96,7 @@ final class MessageStream {
         return new IOException("the server closed the connection");
     }
 
-    /** Sends the first message, which has no type. */
+    /** Sends the StartupMessage, which has no type byte. */
     void startup(Map<String, String> parameters) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         body.writeBytes(int32(3 << 16));

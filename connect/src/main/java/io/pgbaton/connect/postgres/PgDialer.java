@@ -35,19 +35,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Dials PostgreSQL nodes and PgBouncer consoles with the Vert.x client. Calls block: use virtual
- * threads, never an event loop.
+ * Connects to PostgreSQL nodes and PgBouncer admin consoles with the Vert.x client. Calls block, so
+ * use virtual threads and never an event loop.
  *
- * <p>The client's own connect time-out covers TCP only: against a frozen server the start-up stays
- * pending, and a connect that was given up may still succeed and would leak a backend. So the whole
- * has a deadline here, and a late success is closed.
+ * <p>The client's own connect timeout covers only TCP. Against a frozen server the startup phase
+ * stays pending, and an abandoned attempt may still succeed and leak a backend. This class
+ * therefore puts a deadline on the whole login, and closes a connection that succeeds too late.
  */
 public final class PgDialer implements NodeDialer {
 
-    /** Of a connect that nobody waits for any more. */
+    /** The TCP connect timeout of a ping, which ends an attempt that its caller has abandoned. */
     private static final Duration PING_ENDS = Duration.ofSeconds(3);
 
-    /** Length and code: 1234, 5680. No static field: a native build refuses buffers in those. */
+    /**
+     * The GSSENCRequest message: its length and the code 1234, 5680. Not static, because a native
+     * build rejects buffers in static fields.
+     */
     private final Buffer gssEncRequest = Buffer.buffer().appendInt(8).appendInt(80877104);
 
     private final Vertx vertx;
@@ -55,19 +58,23 @@ public final class PgDialer implements NodeDialer {
     private final UnfinishedLogins unfinished;
     private final KnownLogins knownLogins = new KnownLogins();
 
-    /** Servers that take encrypted connections only. */
+    /** The servers that are known to accept only encrypted connections. */
     private final Set<NodeAddress> encrypted = ConcurrentHashMap.newKeySet();
 
-    /** Uses this Vert.x instance's event loops; does not own it. */
+    /**
+     * Creates a dialer that uses the event loops of the given Vert.x instance, without owning it.
+     */
     public PgDialer(Vertx vertx) {
         this(vertx, Duration.ZERO);
     }
 
     /**
-     * Uses this Vert.x instance's event loops, for who asks again and again; does not own it.
+     * Creates a dialer for callers that connect repeatedly. It uses the event loops of the given
+     * Vert.x instance, without owning it.
      *
-     * @param patience how long a login may take that its caller did not wait for: the next caller
-     *     goes on with it. Only the start-up takes so long; a TCP connect ends with its caller
+     * @param patience the total time allowed for a login that outlasts its caller's timeout and is
+     *     resumed by the next caller; applies only to the startup phase, because a TCP connect ends
+     *     with its caller's timeout
      */
     public PgDialer(Vertx vertx, Duration patience) {
         SaltedPasswords.remember();
@@ -81,9 +88,9 @@ public final class PgDialer implements NodeDialer {
     }
 
     /**
-     * As the role's options say it. Where these leave it open: without encryption first, which
-     * costs least while clients wait; with it where a server takes nothing else, and from then on
-     * there.
+     * Connects with the encryption that the role's options specify. With {@code sslmode=allow} it
+     * first tries without TLS, which is fastest while clients are waiting. If the server requires
+     * TLS, it uses TLS for this and all later connections to that server.
      */
     @Override
     public Session connect(NodeAddress address, Login login, Duration timeout)
@@ -96,7 +103,8 @@ public final class PgDialer implements NodeDialer {
             return connect(address, login, timeout, known);
         } catch (NodeException e) {
             if (known && (e.kind() == NodeException.Kind.BROKEN || wantsOther(e))) {
-                // It may take plain connections only by now: the next one finds out.
+                // The server may now accept only unencrypted connections; the next attempt finds
+                // out.
                 encrypted.remove(address);
             }
             if (known || !wantsOther(e)) {
@@ -119,7 +127,10 @@ public final class PgDialer implements NodeDialer {
         }
     }
 
-    /** PostgreSQL has no line for such a connection, or PgBouncer says so. */
+    /**
+     * Returns whether a failure suggests switching TLS on or off: pg_hba.conf has no matching line,
+     * or PgBouncer requires TLS.
+     */
     private static boolean wantsOther(NodeException e) {
         return "28000".equals(e.sqlState())
                 || String.valueOf(e.getMessage()).contains("SSL required");
@@ -142,7 +153,7 @@ public final class PgDialer implements NodeDialer {
             if (flaw == null) {
                 throw e;
             }
-            // It answers, whoever it is: no sign that a node is dead.
+            // Some server responded, so a bad certificate is no evidence that the node is dead.
             throw new NodeException(NodeException.Kind.REJECTED, null, address + " " + flaw, e);
         } finally {
             if (!taken) {
@@ -156,7 +167,7 @@ public final class PgDialer implements NodeDialer {
         ClientTls tls = new ClientTls(login.role().encryption(), demanded);
         PgConnectOptions options = options(address, login, timeout);
         tls.set(options);
-        // Nobody else answers on this very machine.
+        // No impostor can answer at a loopback address.
         boolean known = login.role().encryption().verifies() || Hosts.loopback(address.host());
         return Attempt.begin(
                 tls,
@@ -165,14 +176,14 @@ public final class PgDialer implements NodeDialer {
                         : UnverifiedServers.connect(vertx, options, knownLogins));
     }
 
-    /** What tells one login from another. */
+    /** The key that identifies a login, so that a later caller can resume an unfinished one. */
     private record Wanted(NodeAddress address, Login login, boolean demanded) {}
 
     /**
-     * Asks for GSSAPI encryption, and hangs up on the answer. A new backend answers before it logs
-     * in or reads a catalog, and logs nothing but the connection, where {@code log_connections} has
-     * it do so (PostgreSQL, "Message Flow", GSSENCRequest; backend_startup.c,
-     * ProcessStartupPacket).
+     * Requests GSSAPI encryption, and disconnects when the response arrives. A new backend responds
+     * before it authenticates or reads a catalog. It logs nothing except the connection itself, if
+     * {@code log_connections} is on (PostgreSQL manual, "Message Flow", GSSENCRequest;
+     * backend_startup.c, ProcessStartupPacket).
      */
     @Override
     public void ping(NodeAddress address, Login login, Duration timeout) throws NodeException {
@@ -235,7 +246,8 @@ public final class PgDialer implements NodeDialer {
 
     private static PgConnectOptions options(NodeAddress address, Login login, Duration timeout)
             throws NodeException {
-        // Only what a PgBouncer console accepts as well: it refuses extra_float_digits (08P01).
+        // Send only parameters that PgBouncer's console also accepts: it rejects extra_float_digits
+        // (08P01).
         Map<String, String> properties = new HashMap<>();
         properties.put("application_name", login.applicationName());
         properties.put("client_encoding", "utf8");

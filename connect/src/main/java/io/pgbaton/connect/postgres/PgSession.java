@@ -29,10 +29,13 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** A session over one Vert.x connection; see {@link Session} for what it promises. */
+/** The {@link Session} implementation over one Vert.x connection. */
 final class PgSession implements Session {
 
-    /** A statement and the looks behind it, or a pause for each of a pool's databases. */
+    /**
+     * The maximum number of pipelined statements: enough for a statement with its follow-up
+     * queries, or a {@code PAUSE} for each of a pool's databases.
+     */
     static final int SENT_TOGETHER = 256;
 
     private static final Duration CLOSE_BOUND = Duration.ofMillis(200);
@@ -187,8 +190,9 @@ final class PgSession implements Session {
     }
 
     /**
-     * Closes the socket under the client: its own close() waits for what is in flight, and what is
-     * in flight may hang. Below the pipeline, but with its events, so that whoever waits is told.
+     * Closes the socket directly, because the client's own close() waits for statements in flight,
+     * which may hang. This bypasses the Netty pipeline but still fires its events, so waiting
+     * callers are notified.
      */
     static void closeForcibly(PgConnection connection) {
         Channel channel = socket(connection).channelHandlerContext().channel();
@@ -205,7 +209,7 @@ final class PgSession implements Session {
         }
     }
 
-    /** The one place that reaches into Vert.x' internals. */
+    /** Returns the connection's socket. This is the only method here that uses Vert.x internals. */
     private static NetSocketInternal socket(PgConnection connection) {
         return ((SocketConnectionBase) ((SqlConnectionInternal) connection).unwrap()).socket();
     }

@@ -7,7 +7,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Decides as another does, and keeps why it refused: the client tells only that it did. */
+/**
+ * A trust manager that delegates to another one and records why it rejected a certificate, because
+ * the PostgreSQL client reports only that the handshake failed.
+ */
 final class RecordingTrustManager extends X509ExtendedTrustManager {
 
     private final X509ExtendedTrustManager trust;

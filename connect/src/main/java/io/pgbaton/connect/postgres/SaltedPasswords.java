@@ -21,16 +21,16 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Remembers the SaltedPassword of SCRAM logins, which RFC 5802 (section 3) calls the costly part
- * and lets a client keep: 4096 rounds of HMAC take 15 ms of a processor for each connection. When
- * many busy nodes are silent at once, monitors dial all of them anew again and again, and would
- * need whole processors for that alone. The salt is the role's own on the server, so each password
- * is derived once for each cluster.
+ * Caches the SaltedPassword of SCRAM logins, which RFC 5802 (section 3) describes as the expensive
+ * part and allows a client to keep. Its 4096 rounds of HMAC take 15 ms of CPU time per connection.
+ * When many busy nodes stop responding at once, the health-monitors reconnect to all of them
+ * repeatedly, and would need whole CPUs for that alone. The salt belongs to the role on the server,
+ * so each password is derived once per cluster.
  *
- * <p>The PostgreSQL client asks the JDK for {@code PBKDF2WithHmacSHA256}; this provider stands
- * before the JDK's own and passes on what it does not know yet. Nothing but derived keys is kept,
- * and the processes that use this hold the passwords themselves. Where a JDK does not take the
- * provider (Oracle's wants it signed), logins cost what they cost before.
+ * <p>The PostgreSQL client asks the JDK for {@code PBKDF2WithHmacSHA256}. This provider takes
+ * precedence over the JDK's own, and delegates to it on a cache miss. Only derived keys are stored,
+ * and the processes that use them hold the passwords anyway. If a JDK rejects the provider
+ * (Oracle's requires a signed one), logins work without the cache.
  */
 public final class SaltedPasswords extends Provider {
     private static final long serialVersionUID = 1L;
@@ -56,8 +56,9 @@ public final class SaltedPasswords extends Provider {
     }
 
     /**
-     * Makes this process remember; once is enough, more do no harm. A native executable takes no
-     * provider that its build did not know, and then has none at all: it goes without.
+     * Installs the cache in this process. Further calls have no effect. Does nothing in a native
+     * executable, which rejects a provider that was unknown at build time and would then have no
+     * provider at all.
      */
     public static synchronized void remember() {
         if (System.getProperty("org.graalvm.nativeimage.imagecode") != null
@@ -72,7 +73,7 @@ public final class SaltedPasswords extends Provider {
         }
     }
 
-    /** What was derived, the least recently used forgotten first. Thread-safe. */
+    /** An LRU cache of derived keys. Thread-safe. */
     static final class Derivation {
         private static final int CAPACITY = 256;
 
@@ -100,7 +101,7 @@ public final class SaltedPasswords extends Provider {
                     return found;
                 }
             }
-            // Outside of the lock: two that ask at once derive the same.
+            // Derive outside the lock; two concurrent callers just compute the same key.
             SecretKey fresh = new SecretKeySpec(real.generateSecret(spec).getEncoded(), ALGORITHM);
             synchronized (known) {
                 known.put(name, fresh);
@@ -109,14 +110,14 @@ public final class SaltedPasswords extends Provider {
             return fresh;
         }
 
-        /** How many had to be derived. */
+        /** Returns the number of keys that had to be derived because they were not cached. */
         long derived() {
             synchronized (known) {
                 return derived;
             }
         }
 
-        /** A digest of everything that the key depends on. */
+        /** Returns the cache key, which is a digest of all inputs of the derivation. */
         private static ByteBuffer nameOf(PBEKeySpec spec) throws InvalidKeySpecException {
             byte[] salt = spec.getSalt();
             if (salt == null) {
@@ -142,7 +143,7 @@ public final class SaltedPasswords extends Provider {
         }
     }
 
-    /** The service itself. */
+    /** The {@code SecretKeyFactory} implementation that serves keys from the cache. */
     private static final class Remembering extends SecretKeyFactorySpi {
         private final Derivation derivation;
 

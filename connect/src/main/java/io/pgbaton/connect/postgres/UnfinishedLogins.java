@@ -10,9 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Logins that took longer than their caller waited. Who asks for the same next goes on with it: a
- * busy server would otherwise be given ever more of them to do at a time, finish none, and run out
- * of connections for everybody.
+ * Keeps logins that took longer than their caller's timeout, so that the next caller with the same
+ * parameters can resume them. Otherwise a busy server would receive more and more concurrent
+ * logins, finish none, and run out of connections for all clients.
  */
 final class UnfinishedLogins {
 
@@ -21,7 +21,10 @@ final class UnfinishedLogins {
     private final Map<Object, Attempt> left = new ConcurrentHashMap<>();
 
     /**
-     * @param patience how long one may take in all; zero: it is given up with its caller
+     * Creates an empty set of unfinished logins.
+     *
+     * @param patience the total time allowed for a login, or zero to abandon a login as soon as its
+     *     caller does
      */
     UnfinishedLogins(Vertx vertx, Duration patience) {
         this.vertx = vertx;
@@ -29,9 +32,9 @@ final class UnfinishedLogins {
     }
 
     /**
-     * One login.
+     * One login attempt.
      *
-     * @param began in {@link System#nanoTime}
+     * @param began the start time, from {@link System#nanoTime}
      */
     record Attempt(
             ClientTls tls,
@@ -47,19 +50,25 @@ final class UnfinishedLogins {
                     System.nanoTime());
         }
 
-        /** Nobody wants it any more: if it succeeds after all, it is closed. */
+        /** Abandons the login. If it still succeeds, its connection is closed. */
         void drop() {
             pending.onSuccess(PgSession::closeForcibly);
         }
     }
 
-    /** The one that was left, if it can still succeed. Nobody else gets it. */
+    /**
+     * Removes and returns the unfinished login for a key, if there is one that can still succeed.
+     * No other caller receives the same login.
+     */
     Optional<Attempt> take(Object key) {
         return Optional.ofNullable(left.remove(key))
                 .filter(attempt -> !attempt.answer().isCompletedExceptionally());
     }
 
-    /** Its caller waits no longer. */
+    /**
+     * Keeps a login whose caller has stopped waiting, until the next caller takes it or its time
+     * runs out.
+     */
     void leave(Object key, Attempt attempt) {
         if (attempt.answer().isCompletedExceptionally()) {
             return;

@@ -18,10 +18,10 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 
 /**
- * Connects to servers that have not proven who they are. Whoever has the address of a dead node can
- * answer in its place, and ask for the password in clear text: it gets none where that node had not
- * asked so ({@link KnownLogins}). The client itself has no setting for that, as libpq's {@code
- * require_auth}.
+ * Connects to servers whose identity is not verified. An impostor at a failed node's address could
+ * ask for the password in clear text. The password is not sent if that node previously used another
+ * authentication method ({@link KnownLogins}). The Vert.x client has no setting for this, unlike
+ * libpq with {@code require_auth}.
  */
 final class UnverifiedServers extends PgConnectionFactory {
 
@@ -34,7 +34,10 @@ final class UnverifiedServers extends PgConnectionFactory {
         this.server = options.getUser() + "@" + options.getHost() + ":" + options.getPort();
     }
 
-    /** As {@link PgConnection#connect(Vertx, PgConnectOptions)} does it. */
+    /**
+     * Connects like {@link PgConnection#connect(Vertx, PgConnectOptions)}, but checks each request
+     * for a clear-text password.
+     */
     static Future<PgConnection> connect(Vertx vertx, PgConnectOptions options, KnownLogins known) {
         return new UnverifiedServers(vertx, options, known)
                 .connect(vertx.getOrCreateContext())
@@ -70,8 +73,8 @@ final class UnverifiedServers extends PgConnectionFactory {
     }
 
     /**
-     * Passes on what the server says until it lets the client in, message by message (PostgreSQL,
-     * "Message Formats").
+     * Inspects and forwards the server's messages one by one, until authentication succeeds
+     * (PostgreSQL manual, "Message Formats").
      */
     private final class LoginWatch extends ByteToMessageDecoder {
 
@@ -86,7 +89,7 @@ final class UnverifiedServers extends PgConnectionFactory {
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
             byte type = in.getByte(in.readerIndex());
             if (!begun && (type == 'S' || type == 'N')) {
-                // The answer to the question for encryption has one byte.
+                // The response to an SSLRequest is a single byte.
                 begun = true;
                 out.add(in.readRetainedSlice(1));
                 return;

@@ -1,4 +1,7 @@
-/** Sessions on PostgreSQL and on PgBouncer's console, over the Vert.x client. */
+/**
+ * Sessions to PostgreSQL and to PgBouncer's admin console, implemented with the Vert.x client and
+ * with a client that follows libpq's rules.
+ */
 @NullMarked
 package io.pgbaton.connect.postgres;
 

@@ -7,14 +7,17 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a failed call means for a transaction: only what is sure may be asked again. */
+/**
+ * Tests how a failed etcd call is classified. A transaction may be retried only if it certainly was
+ * not applied.
+ */
 class CallFailedTest {
 
     @ParameterizedTest
     @CsvSource(
             nullValues = "-",
             value = {
-                // code, description, sent | surely not applied, definite, answered
+                // code, description, sent | certainly not applied, definite, answered
                 "UNAVAILABLE, io exception, false, true, false, false",
                 "UNAVAILABLE, io exception, true, false, false, false",
                 "UNAVAILABLE, Network closed for unknown reason, true, false, false, false",

@@ -7,7 +7,7 @@ import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.StatusResponse;
 import org.junit.jupiter.api.Test;
 
-/** What etcd 3.5 says of itself. */
+/** Tests the parsing of the alarms and the storage quota that etcd 3.5 reports. */
 class EtcdConditionsTest {
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Who is asked when; the calls are the test's own. */
+/** Tests the order and timing in which etcd members are tried, using stubbed calls. */
 class EtcdMembersTest {
 
     private static final Duration BUDGET = Duration.ofMillis(300);

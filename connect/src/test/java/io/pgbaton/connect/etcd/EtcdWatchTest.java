@@ -16,7 +16,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Responses of several members, merged; nothing listens at the member's address here. */
+/**
+ * Tests how the watch responses of several etcd members are merged. No server listens at the
+ * member's address in these tests.
+ */
 class EtcdWatchTest {
 
     private final List<KeyChange> seen = new CopyOnWriteArrayList<>();
@@ -117,7 +120,10 @@ class EtcdWatchTest {
         await().untilAsserted(() -> assertThat(revisions()).containsExactly(12L));
     }
 
-    /** It lags, or has lost data: whoever lists knows. */
+    /**
+     * A member with an older revision either lags or has lost data, and listing the keys shows
+     * which.
+     */
     @Test
     void shouldHaveItsConsumerListWhenAMemberIsBehind() {
         // Given

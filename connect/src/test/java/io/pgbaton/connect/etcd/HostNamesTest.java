@@ -29,7 +29,7 @@ class HostNamesTest {
         }
     }
 
-    /** Docker Compose makes such names. */
+    /** Docker Compose generates host names with underscores. */
     @Test
     void shouldWaitForANameWithAnUnderscoreAsForAnyOther() {
         try (EtcdStore store = EtcdStore.connect(List.of("http://shop_etcd_1.invalid:2379"))) {

@@ -10,18 +10,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Answers each request on loopback as a program does that dies, stalls or babbles. */
+/**
+ * An HTTP server on the loopback interface that misbehaves like a program that crashes, stalls or
+ * sends endless data.
+ */
 public final class RudeServer implements AutoCloseable {
 
-    /** What it does. */
+    /** The way in which the server misbehaves. */
     public enum Manner {
-        /** It takes the request, and says nothing. */
+        /** Accepts the request and never responds. */
         SAYS_NOTHING(""),
-        /** Its host dies in the midst of the answer. */
+        /** Stops in the middle of the response body, as if its host had died. */
         STOPS_IN_THE_BODY("HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\n{\"nodes\":["),
-        /** There is always another byte, so that nobody finds it silent. */
+        /** Keeps sending single bytes slowly, so that the connection is never idle. */
         DRIPS("HTTP/1.1 200 OK\r\nContent-Length: 1000000\r\n\r\n"),
-        /** As fast as it can, without end. */
+        /** Sends an endless response body as fast as possible. */
         BABBLES("HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n");
 
         private final String beginning;
@@ -41,12 +44,12 @@ public final class RudeServer implements AutoCloseable {
         Thread.ofVirtual().start(this::serve);
     }
 
-    /** {@code host:port}. */
+    /** Returns the server's address as {@code host:port}. */
     public String address() {
         return "127.0.0.1:" + listener.getLocalPort();
     }
 
-    /** Returns once a client has ended its connection. */
+    /** Waits until a client has closed its connection. */
     public void awaitLeft() throws InterruptedException {
         left.await();
     }
@@ -58,7 +61,7 @@ public final class RudeServer implements AutoCloseable {
                 Thread.ofVirtual().start(() -> answer(client));
             }
         } catch (IOException e) {
-            // It was closed.
+            // The server has been closed.
         }
     }
 
@@ -86,7 +89,7 @@ public final class RudeServer implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // The client has gone away.
+            // The client has disconnected.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

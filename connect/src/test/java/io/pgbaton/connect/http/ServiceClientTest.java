@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers that ask for the token "sesame". */
+/** Tests the HTTP client against servers that require the token "sesame". */
 class ServiceClientTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

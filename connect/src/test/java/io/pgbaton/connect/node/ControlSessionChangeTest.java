@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is read and changed in a session that is open. */
+/** Tests reading and changing settings in an open control session. */
 class ControlSessionChangeTest {
 
     private final ControlSessionFixture fixture = new ControlSessionFixture();
@@ -54,7 +54,10 @@ class ControlSessionChangeTest {
                         "select pg_reload_conf()");
     }
 
-    /** Whoever waits for it later would take what is loaded for what was written. */
+    /**
+     * If the failed reload went unnoticed, a later step would mistake the loaded values for the
+     * written ones.
+     */
     @Test
     void shouldFailWhenThePostmasterCannotBeAskedToReload() throws Exception {
         // Given

@@ -12,7 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** A node on which a control session is opened, by a script, and the log of what it was told. */
+/** A scripted node for opening control sessions, with a log of the statements that it received. */
 final class ControlSessionFixture {
 
     static final Promise MINE = new Promise(new Epoch(5), 42);
@@ -20,15 +20,18 @@ final class ControlSessionFixture {
 
     final List<String> log = new ArrayList<>();
 
-    /** What comes of each try to be alone and to take the lock; "t" in the end. */
+    /**
+     * The results of successive attempts to take the lock. Once the queue is empty, the result is
+     * "t".
+     */
     final Deque<String> lock = new ArrayDeque<>();
 
     Rows promised = ScriptedSession.rows();
 
-    /** Whether somebody raises the promise once it was looked at. */
+    /** Whether another decider raises the node's promise after it is first read. */
     boolean raisedLater;
 
-    /** What comes of a request to reload. */
+    /** The result of {@code pg_reload_conf()}. */
     String reloaded = "t";
 
     final ScriptedSession session = new ScriptedSession(log, this::answer);
@@ -82,7 +85,7 @@ final class ControlSessionFixture {
                 step);
     }
 
-    /** The lease is lost after so many checks. */
+    /** Returns a guard that reports a lost lease after the given number of successful checks. */
     static StepGuard failingAfter(int checks) {
         int[] left = {checks};
         return step -> {
@@ -92,7 +95,7 @@ final class ControlSessionFixture {
         };
     }
 
-    /** What was done, the long statements by a word. */
+    /** Returns the log, with long statements abbreviated to one word. */
     List<String> told() {
         return log.stream()
                 .map(
@@ -103,7 +106,7 @@ final class ControlSessionFixture {
                 .toList();
     }
 
-    /** What was done besides the checks of the lease, the long statements by a word. */
+    /** Returns the log without the lease checks, with long statements abbreviated to one word. */
     List<String> steps() {
         return told().stream().filter(s -> !s.startsWith("check")).toList();
     }

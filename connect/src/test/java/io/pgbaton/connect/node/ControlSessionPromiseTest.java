@@ -8,7 +8,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** I11 and I12: a node that promised itself higher is left alone, and promises only rise. */
+/**
+ * Tests I11 and I12: a node with a higher promise is not changed, and a promise never decreases.
+ */
 class ControlSessionPromiseTest {
 
     private final ControlSessionFixture fixture = new ControlSessionFixture();
@@ -27,7 +29,7 @@ class ControlSessionPromiseTest {
         assertThat(fixture.log).noneMatch(sql -> sql.startsWith("alter system"));
     }
 
-    /** A late decider must not end the session of a newer one. */
+    /** An outdated decider must not terminate the session of a newer one. */
     @Test
     void shouldTerminateNobodyOnANodeThatPromisedItselfHigher() {
         // Given
@@ -38,7 +40,7 @@ class ControlSessionPromiseTest {
         assertThat(fixture.steps()).containsExactly("dial", "promise");
     }
 
-    /** The promise was raised by another between the look and the lock. */
+    /** Another decider raises the promise after the first check, but before the lock is taken. */
     @Test
     void shouldRefuseAPromiseThatWasRaisedBeforeTheLock() {
         // Given
@@ -73,7 +75,9 @@ class ControlSessionPromiseTest {
         assertThat(fixture.session.isOpen()).isFalse();
     }
 
-    /** Nobody else may change it meanwhile: we have the lock. */
+    /**
+     * The session holds the lock, so no other session can change the promise between the two calls.
+     */
     @Test
     void shouldRaiseAPromiseOnce() throws Exception {
         // Given
@@ -116,7 +120,7 @@ class ControlSessionPromiseTest {
         assertThat(fixture.log).noneMatch(sql -> sql.contains("pg_terminate_backend"));
     }
 
-    /** What is tried is the file, not the promise. */
+    /** The rewrite tests that the file is writable, and must leave the promise unchanged. */
     @Test
     void I12_shouldWriteAPromiseAsItStands() throws Exception {
         // Given

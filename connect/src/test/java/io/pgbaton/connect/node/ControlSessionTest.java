@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** I11, step by step, on a session that is scripted: how one is opened, and ended. */
+/** Tests each step of opening and closing a control session (I11), using a scripted session. */
 class ControlSessionTest {
 
     private final ControlSessionFixture fixture = new ControlSessionFixture();
@@ -70,7 +70,10 @@ class ControlSessionTest {
                 .contains("pid <> pg_backend_pid()");
     }
 
-    /** One statement, so that nobody can dial in between the look and the lock unnoticed. */
+    /**
+     * The check and the lock are one statement, so that no other session can connect between them
+     * unnoticed.
+     */
     @Test
     void shouldTakeTheLockOnlyWhereThereWasNobodyToTerminate() throws Exception {
         // When
@@ -169,7 +172,10 @@ class ControlSessionTest {
         assertThat(failing.isOpen()).isFalse();
     }
 
-    /** Unlocking is disconnecting, at once: an orderly goodbye may wait for a dead host. */
+    /**
+     * The lock is released by disconnecting immediately, because a graceful close may wait for a
+     * dead host.
+     */
     @Test
     void shouldDisconnectAtOnce() throws Exception {
         // Given

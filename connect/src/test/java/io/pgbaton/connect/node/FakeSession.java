@@ -3,7 +3,10 @@ package io.pgbaton.connect.node;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A session without a server: its answers are left to say. It is open until this side ends it. */
+/**
+ * A session without a server, whose subclasses supply the query results. It stays open until the
+ * client closes it.
+ */
 public abstract class FakeSession implements Session {
 
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();

@@ -52,7 +52,7 @@ class IdentifyingDialerTest {
         assertThat(changed).containsExactly("pg2");
     }
 
-    /** Behind address translation two servers can report the same socket. */
+    /** Behind network address translation, two servers can report the same socket address. */
     @Test
     void I16_shouldCloseTheSessionToAnotherServerAndPingOnlyTheIdentifiedOne()
             throws NodeException {

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A session that answers as it is told, and keeps what it was asked. */
+/** A session that returns scripted results and records the statements that it receives. */
 final class ScriptedSession extends FakeSession {
 
-    /** Answers a statement; an exception stands for itself. */
+    /**
+     * Produces the result of a statement. An exception that it throws is passed on to the caller.
+     */
     interface Answer {
         Rows to(String sql) throws NodeException;
     }

@@ -10,22 +10,24 @@ class DepartureTest {
 
     private static final LocalDateTime LED = LocalDateTime.parse("2026-12-22T10:00");
 
-    /** Times are seconds after it was led to its primary. */
+    /** Times are given in seconds after pgpool was routed to its primary. */
     @ParameterizedTest
     @CsvSource({
-        // A person's doing: nothing else explains it.
+        // An operator detached the backend: nothing else explains it.
         "600, , false, true, true",
         "600, , false, false, true",
         "600, 300, false, true, true",
         "600, , true, true, true",
-        // A check had failed for good.
+        // A health check had failed, including its retries.
         "600, 600, false, true, false",
         "605, 600, true, false, false",
-        // It went with the old primary, or was out when pgpool started.
+        // The backend was detached when the primary changed, or was already detached when pgpool
+        // started.
         "0, , false, true, false",
         "1, , true, false, false",
         "-30, , false, true, false",
-        // A rash pgpool gives up what does not answer.
+        // With settings such as failover_on_backend_error, pgpool itself detaches a backend that
+        // does not respond.
         "600, , true, false, false"
     })
     void shouldTellAPersonsDoingFromPgpoolsOwn(

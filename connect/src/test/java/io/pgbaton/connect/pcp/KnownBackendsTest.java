@@ -16,7 +16,7 @@ class KnownBackendsTest {
     private static final List<Node> NODES =
             List.of(node("pg1", "10.0.0.1"), node("pg2", "db2.example"), node("pg3", "10.0.0.3"));
 
-    /** pgpool runs on pg3's host, which calls itself db3. */
+    /** The simulated DNS records. pgpool runs on pg3's host, whose own host name is db3. */
     private static final Map<String, Set<String>> ADDRESSES =
             Map.of(
                     "10.0.0.1", Set.of("10.0.0.1"),

@@ -107,7 +107,7 @@ class PcpTest {
             pcp.attach(2);
         }
 
-        // Then: as pcp_promote_node and pcp_attach_node of 4.6.1 send it
+        // Then: the requests are the same as those of pcp_promote_node and pcp_attach_node 4.6.1
         assertThat(server.requests())
                 .containsExactly(
                         "M ", "R baton|14482cf4d8987004f2e2d2d4d16897d0|", "J 1 |n|", "C 2|");
@@ -180,10 +180,13 @@ class PcpTest {
                 arguments(texts('E', "Mno such node"), PcpFailure.Kind.REFUSED));
     }
 
-    /** A server that goes on sending in time for each read must not hold us for ever. */
+    /**
+     * A server that keeps sending data before each read times out must not block the client
+     * forever.
+     */
     @Test
     void shouldEndWhenItsTimeIsOverWhateverStillComes() {
-        // Given: notices, none of which is an answer, and a connection that stays open
+        // Given: only notices instead of a response, and a connection that stays open
         byte[] notice = texts('N', "Mwait");
         server.loggedIn(together(notice, notice, notice), new byte[0]);
 
@@ -221,7 +224,10 @@ class PcpTest {
         return Arguments.of(values);
     }
 
-    /** Each packet is in order, and there is always another one. */
+    /**
+     * Returns a series of valid packets that exceeds the size limit without ever completing the
+     * response.
+     */
     private static byte[] endless() {
         byte[] packet = texts('i', "NodeInfo", "x".repeat(60_000));
         return together(Stream.generate(() -> packet).limit(150).toArray(byte[][]::new));

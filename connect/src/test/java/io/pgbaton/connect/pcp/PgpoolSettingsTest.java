@@ -70,7 +70,10 @@ class PgpoolSettingsTest {
         assertThat(with(name, value).obstacle().orElseThrow()).contains(cure);
     }
 
-    /** It has master_slave_mode in the place of the setting that is missing. */
+    /**
+     * Versions before 4.2 have {@code master_slave_mode} instead of {@code
+     * backend_clustering_mode}.
+     */
     @Test
     void shouldNotAskAnOldVersionForSettingsThatItDoesNotKnow() {
         assertThat(new PgpoolSettings(Map.of("master_slave_mode", "1")).obstacle().orElseThrow())
@@ -86,7 +89,10 @@ class PgpoolSettingsTest {
                 .contains("set " + name + " = ");
     }
 
-    /** Two other members may have given a node up before its own check has failed. */
+    /**
+     * Two other watchdog members may detach a backend before this member's own health check has
+     * failed.
+     */
     @Test
     void shouldGiveNodesUpWithoutAFailedCheckWhereItHasAWatchdog() {
         assertThat(with("use_watchdog", "1").watchdog()).isTrue();

@@ -16,7 +16,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Takes one connection, and gives each request the next of its answers, whatever that was. */
+/**
+ * A fake PCP server that accepts one connection and answers each request, whatever it is, with the
+ * next scripted response.
+ */
 final class ScriptedServer implements AutoCloseable {
 
     private final ServerSocket socket;
@@ -31,14 +34,17 @@ final class ScriptedServer implements AutoCloseable {
         }
     }
 
-    /** After the last answer it hangs up. */
+    /** Starts serving the given responses, and disconnects after the last one. */
     ScriptedServer answering(byte[]... bytes) {
         answers.addAll(List.of(bytes));
         Thread.ofVirtual().start(this::serve);
         return this;
     }
 
-    /** Lets its client log in, then gives these answers, and hangs up after the last. */
+    /**
+     * Accepts the client's login, then serves the given responses, and disconnects after the last
+     * one.
+     */
     ScriptedServer loggedIn(byte[]... bytes) {
         answers.add(frame('m', new byte[] {1, 2, 3, 4}));
         answers.add(texts('r', "AuthenticationOK"));
@@ -49,7 +55,10 @@ final class ScriptedServer implements AutoCloseable {
         return new NodeAddress("pgpool", "127.0.0.1", socket.getLocalPort());
     }
 
-    /** What it was asked: the type, and the texts with their ends as {@code |}. */
+    /**
+     * Returns the received requests, each as its type and its strings, with {@code |} in place of
+     * each NUL.
+     */
     synchronized List<String> requests() {
         return List.copyOf(requests);
     }
@@ -62,7 +71,7 @@ final class ScriptedServer implements AutoCloseable {
         return raw(type, payload.length + 4, payload);
     }
 
-    /** A frame whose length says anything. */
+    /** Returns a packet with an arbitrary length field, which need not match the payload. */
     static byte[] raw(char type, int length, byte[] payload) {
         return ByteBuffer.allocate(5 + payload.length)
                 .put((byte) type)
@@ -91,7 +100,7 @@ final class ScriptedServer implements AutoCloseable {
                 out.flush();
             }
         } catch (IOException e) {
-            // The client had enough.
+            // The client has disconnected.
             return;
         }
     }

@@ -25,12 +25,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A password file that must not be used is not: nobody is dialled with it. */
+/**
+ * Tests the dialer's safeguards. For example, it attempts no connection if the password file is
+ * unusable.
+ */
 class PgDialerTest {
 
     private static final Buffer IN_CLEAR = Buffer.buffer("R").appendInt(8).appendInt(3);
 
-    /** Of no table, type text, of any length, in text. */
+    /** The description of a result column: no table, type text, variable length, text format. */
     private static final byte[] TEXT_COLUMN = {
         0, 0, 0, 0, 0, 0, 0, 0, 0, 25, -1, -1, -1, -1, -1, -1, 0, 0
     };
@@ -79,7 +82,10 @@ class PgDialerTest {
                         file);
     }
 
-    /** Clients find no connection left where each probe of a slow server begins a login more. */
+    /**
+     * If each probe of a slow server started another login, no connections would be left for
+     * clients.
+     */
     @Test
     void shouldGoOnWithTheLoginThatAServerHasNotFinished() throws IOException {
         // Given
@@ -105,7 +111,7 @@ class PgDialerTest {
         assertThat(logins).hasValue(1);
     }
 
-    /** Its rows would be kept in memory until there is none left. */
+    /** Without a limit, the rows of an endless result would use up all memory. */
     @Test
     void shouldEndASessionWhoseAnswerDoesNotEnd() throws Exception {
         // Given
@@ -134,7 +140,10 @@ class PgDialerTest {
         assertThat(told).hasMessageContaining("did not come to an end");
     }
 
-    /** Trusts everybody, and has one more row for each question. */
+    /**
+     * Acts as a server that accepts every login and answers every query with more rows than the
+     * limit allows.
+     */
     private static void answer(NetSocket socket, Buffer request) {
         Buffer ready = Buffer.buffer("Z").appendInt(5).appendString("I");
         if (request.getByte(0) == 'Q') {
@@ -155,7 +164,7 @@ class PgDialerTest {
         }
     }
 
-    /** Whoever has a dead node's address could ask for it. */
+    /** An impostor at a failed node's address could ask for the password in clear text. */
     @Test
     void shouldGiveNoPasswordInClearTextWhereAnotherProofWasAskedForBefore() throws IOException {
         // Given
@@ -172,7 +181,7 @@ class PgDialerTest {
                                         heard,
                                         logins.getAndIncrement() == 0 ? wantsProof : IN_CLEAR));
         PgDialer dialer = new PgDialer(vertx);
-        // This machine, by an address that could be another's.
+        // This address reaches the local machine, but the dialer does not treat it as loopback.
         NodeAddress address = new NodeAddress("pg1", "0.0.0.0", server.actualPort());
         dial(dialer, address, file, Duration.ofMinutes(1));
 
@@ -185,7 +194,7 @@ class PgDialerTest {
         assertThat(heard.toString()).contains("pgbaton").doesNotContain("secret");
     }
 
-    /** Its pg_hba.conf says {@code password}, {@code ldap} or {@code pam}. */
+    /** Such a server has {@code password}, {@code ldap} or {@code pam} in its pg_hba.conf. */
     @Test
     void shouldLogInWhereAServerHasAlwaysAskedInClearText() throws IOException {
         // Given
@@ -214,7 +223,7 @@ class PgDialerTest {
                 .join();
     }
 
-    /** Asks so, in two parts, and hangs up once it has an answer. */
+    /** Sends an authentication request in two parts, and disconnects when the client responds. */
     private static void asks(NetSocket socket, Buffer heard, Buffer question) {
         AtomicInteger said = new AtomicInteger();
         socket.handler(

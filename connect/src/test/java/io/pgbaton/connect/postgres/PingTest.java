@@ -22,10 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A new connection that ends with the first byte a backend answers. */
+/** Tests the ping, which opens a connection and closes it when the backend's first byte arrives. */
 class PingTest {
 
-    /** Length 8, code 80877104. */
+    /** The GSSENCRequest message: length 8, code 80877104. */
     private static final byte[] REQUEST = {0, 0, 0, 8, 4, (byte) 0xd2, 0x16, 0x30};
 
     private static final Login NEVER_USED =
@@ -58,7 +58,10 @@ class PingTest {
         assertThat(heard.join()).isEqualTo(REQUEST);
     }
 
-    /** "E": the postmaster could not start a backend; nothing: it is ending. */
+    /**
+     * The response "E" means that the postmaster could not start a backend. No response means that
+     * it is shutting down.
+     */
     @ParameterizedTest
     @CsvSource({"E, REJECTED", "'', BROKEN"})
     void shouldFailWhereNoBackendAnswers(String answer, NodeException.Kind kind) {
@@ -79,7 +82,7 @@ class PingTest {
         assertFails(NodeException.Kind.REFUSED, Duration.ofSeconds(10));
     }
 
-    /** The kernel has taken the connection; its postmaster stands still. */
+    /** The kernel accepts the connection, but the postmaster is frozen. */
     @Test
     void shouldNotWaitForLongerThanItMay() {
         assertFails(NodeException.Kind.SILENT, Duration.ofMillis(50));
@@ -101,10 +104,10 @@ class PingTest {
     }
 
     /**
-     * Takes one connection, and answers its first eight bytes.
+     * Accepts one connection and responds to its first eight bytes.
      *
-     * @param answer 0: hangs up
-     * @return what it heard, once the other end has hung up, too
+     * @param answer the byte to send, or 0 to disconnect without a response
+     * @return a future for the received bytes, which completes once the client has disconnected
      */
     private CompletableFuture<byte[]> answering(int answer) {
         CompletableFuture<byte[]> heard = new CompletableFuture<>();

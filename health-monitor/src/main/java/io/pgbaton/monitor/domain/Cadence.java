@@ -8,17 +8,18 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a node is probed next, and when the cluster's other nodes are probed with it.
+ * Schedules a node's next probe, and decides when the cluster's other nodes are probed together
+ * with it.
  *
- * <p>Probes stand on a grid, one each {@code interval}; a tick that passes while a probe runs is
- * left out, never queued. After a refusal the grid is left: the next probe starts {@code
- * refusedGap} after the first, so that two refusals at least that far apart are seen as early as
- * can be (docs/failover.md, "dead"). The ticks within a gap that is longer than the interval are
- * kept, or the evidence would expire.
+ * <p>Probes run on a fixed schedule, one per {@code interval}. A tick that passes while a probe is
+ * running is skipped, never queued. After a refused connection, the next probe starts {@code
+ * refusedGap} later, outside the schedule, so that two refusals at least that far apart are
+ * observed as early as possible (docs/failover.md, "dead"). If the gap is longer than the interval,
+ * the ticks within it still run, because the evidence would otherwise expire.
  *
- * @param interval between two probes
- * @param refusedGap between two refusals that count
- * @param phase where on the grid this node's ticks are, so that not all are probed at once
+ * @param interval the time between two probes
+ * @param refusedGap the minimum time between two refusals that together confirm a failure
+ * @param phase the offset of this node's ticks, so that not all nodes are probed at the same moment
  */
 public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
 
@@ -29,7 +30,7 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
         refusedGap = refusedGap.compareTo(LEAST) < 0 ? LEAST : refusedGap;
     }
 
-    /** The cadence of a node, its phase taken from its name. */
+    /** Returns a cadence whose phase is derived from the node's name. */
     public static Cadence of(String node, Duration interval, Duration refusedGap) {
         long spread = node.hashCode() * 0x9E37_79B9_7F4A_7C15L >>> 1;
         long phase = spread % Math.max(1, interval.toNanos());
@@ -37,9 +38,9 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
     }
 
     /**
-     * Returns the cadence at which a vantage probes a node. The vantages take turns at even
-     * distances on the wall clock, so a majority has probed a node within two thirds of an interval
-     * after it failed. If their clocks differ, that takes up to a whole interval.
+     * Returns the cadence at which a vantage probes a node. The vantages take turns, evenly spaced
+     * on the wall clock, so a majority has probed a node within two thirds of an interval after it
+     * failed. If their clocks differ, that takes up to a whole interval.
      *
      * @param origin the wall-clock time at which the monotonic clock was zero
      */
@@ -54,9 +55,10 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
     }
 
     /**
-     * When the next probe starts; on the monotonic clock, and later than the newest probe's end.
+     * Returns the start time of the next probe on the monotonic clock. It is always later than the
+     * end of the latest probe.
      *
-     * @param run what the newest probe is part of
+     * @param run the run of outcomes that includes the latest probe
      */
     public long nextProbe(OutcomeRun run) {
         long tick = nextTick(run.lastNanos());
@@ -67,24 +69,25 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
         return refusedGap.compareTo(interval) > 0 ? Math.min(tick, confirming) : confirming;
     }
 
-    /** The first tick of the grid after a time. */
+    /** Returns the first scheduled tick after the given time. */
     public long nextTick(long nanos) {
         return nextOn(phase.toNanos(), interval.toNanos(), nanos);
     }
 
     /**
-     * Whether the others are probed together with the primary's next probe: it may be the refusal
-     * that convicts, and the verdict then needs the voters as they are at that time.
+     * Returns whether the other nodes should be probed together with the primary's next probe. That
+     * probe may be the refusal that confirms the failure, and the verdict then needs the voters'
+     * state at that time.
      */
     public boolean alarmsBefore(@Nullable OutcomeRun last) {
         return last != null && quick(last);
     }
 
     /**
-     * Whether the others are probed at once after a probe of the primary, since its outcome
-     * changed. Not after a first refusal: they are probed with the next one, which comes soon and
-     * is the one that counts. A failover has better things to do with the nodes' processors than to
-     * answer the same question four times.
+     * Returns whether the other nodes should be probed immediately because the primary's outcome
+     * has changed. This does not apply to a first refusal: they are then probed with the confirming
+     * probe, which follows soon. Redundant probes would take CPU time on the nodes away from the
+     * failover.
      */
     public boolean alarmsAfter(@Nullable OutcomeRun before, OutcomeRun after) {
         return before != null && before.outcome() != after.outcome() && !quick(after);
@@ -94,7 +97,10 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
         return run.count() > 1 && run.age().compareTo(refusedGap) >= 0;
     }
 
-    /** What was refused once is asked again soon; what was refused twice is on the grid again. */
+    /**
+     * Returns whether the node is probed again early, which is the case after a refusal until a
+     * second one has confirmed it.
+     */
     private boolean quick(OutcomeRun run) {
         return run.outcome() == ProbeOutcome.REFUSED && !confirmed(run);
     }

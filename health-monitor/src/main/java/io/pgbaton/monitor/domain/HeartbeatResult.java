@@ -5,17 +5,17 @@ import io.pgbaton.events.HeartbeatOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one heartbeat ended.
+ * The result of one heartbeat.
  *
- * @param outcome told apart as the verdict needs it
- * @param issued whether it was sent; false when not even a connection came about
- * @param label {@code committed}, or the SQLSTATE or the kind of the failure
- * @param detail the error's text; null when it was committed
+ * @param outcome the result, classified as the verdict requires
+ * @param issued whether the heartbeat was sent; false if no connection could be opened
+ * @param label {@code committed}, or the SQLSTATE or kind of the failure
+ * @param detail the error message, or null if the heartbeat was committed
  */
 public record HeartbeatResult(
         HeartbeatOutcome outcome, boolean issued, String label, @Nullable String detail) {
 
-    /** Acknowledged. */
+    /** The result of a heartbeat whose commit was acknowledged. */
     public static final HeartbeatResult COMMITTED =
             new HeartbeatResult(HeartbeatOutcome.COMMITTED, true, "committed", null);
 
@@ -23,12 +23,15 @@ public record HeartbeatResult(
     private static final String DISK_FULL = "53100";
     private static final String SHUT = "57P03";
 
-    /** Whether the server lets nobody new in, since it starts or shuts down. */
+    /**
+     * Returns whether the server rejected the connection because it is starting up or shutting
+     * down.
+     */
     boolean shut() {
         return label.equals(SHUT);
     }
 
-    /** Tells a failure apart: what the server said of itself, silence, and everything else. */
+    /** Classifies a failed heartbeat as read-only, disk full, unanswered, or any other failure. */
     public static HeartbeatResult of(NodeException failure, boolean issued) {
         String state = failure.sqlState();
         HeartbeatOutcome outcome = HeartbeatOutcome.FAILED;

@@ -6,13 +6,13 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An unbroken run of heartbeats that ended alike, on one node in one epoch; all times by the
- * monotonic clock.
+ * A run of consecutive heartbeats with the same outcome, on one node in one epoch. All times are on
+ * the monotonic clock.
  *
- * @param outcome how they ended
- * @param sinceNanos when the first of them was sent
- * @param lastNanos when the newest of them ended
- * @param last the newest one
+ * @param outcome the outcome that the heartbeats share
+ * @param sinceNanos the time at which the first heartbeat was sent
+ * @param lastNanos the time at which the latest heartbeat ended
+ * @param last the result of the latest heartbeat
  */
 public record HeartbeatRun(
         String node,
@@ -22,15 +22,16 @@ public record HeartbeatRun(
         long lastNanos,
         HeartbeatResult last) {
 
-    /** A run whose newest heartbeat ended longer ago says nothing about now. */
+    /** The age of its latest heartbeat beyond which a run is outdated and no longer reported. */
     static final Duration STALE = Duration.ofSeconds(10);
 
     /**
-     * The run that a heartbeat is part of: the one before, gone on, or a new one.
+     * Returns the run that includes a new heartbeat: either the previous run, extended, or a new
+     * one.
      *
-     * <p>Where a heartbeat was sent and nothing came back, the next may not even get a connection:
-     * that goes on with the run, but begins none. Who cannot connect has asked for no commit. The
-     * same holds where the server says that it shuts down, and does not end.
+     * <p>After an unanswered heartbeat, the next one may not even get a connection. Such a failure
+     * continues an unanswered run but never starts one, because no commit was attempted. The same
+     * applies if the server reports that it is shutting down, but never exits.
      */
     public static HeartbeatRun after(
             @Nullable HeartbeatRun before,
@@ -50,7 +51,7 @@ public record HeartbeatRun(
         return new HeartbeatRun(node, epoch, outcome, since, endedNanos, result);
     }
 
-    /** What is told of it; null when it is stale. */
+    /** Returns this run as it is reported in an observation, or null if it is stale. */
     public NodeObserved.@Nullable Heartbeat seen(long nanos) {
         return nanos - lastNanos > STALE.toNanos()
                 ? null

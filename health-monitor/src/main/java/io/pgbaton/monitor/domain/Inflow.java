@@ -8,16 +8,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has come in at a standby, and since when nothing more has: neither WAL nor a heartbeat of
- * any vantage. Any difference counts as progress, a restart's too, so that a stall is never told
- * too long.
+ * The latest data that a standby has received, and the time since which it has received nothing
+ * more: neither WAL nor a heartbeat of any vantage. Any change counts as progress, even one caused
+ * by a restart, so that the length of a stall is never overstated.
  *
- * @param sinceNanos when it last moved, as far as was seen; by the monotonic clock
+ * @param sinceNanos the time at which progress was last observed, on the monotonic clock
  */
 public record Inflow(
         int timeline, @Nullable String receiveLsn, @Nullable Instant newest, long sinceNanos) {
 
-    /** After a probe; null for a node that is no standby. */
+    /** Returns the inflow after a probe, or null if the node is not a standby. */
     public static @Nullable Inflow after(@Nullable Inflow before, NodeState state, long nanos) {
         if (!state.inRecovery()) {
             return null;
@@ -34,7 +34,7 @@ public record Inflow(
                 && Objects.equals(newest, other.newest);
     }
 
-    /** For how long nothing has come in. */
+    /** Returns how long the standby has received nothing. */
     public Duration stalled(long nanos) {
         return Duration.ofNanos(nanos - sinceNanos);
     }

@@ -7,16 +7,18 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An unbroken run of new logins to one node that ended alike.
+ * A run of consecutive test logins to one node with the same outcome.
  *
- * @param detail why the newest of them failed
+ * @param detail the reason why the latest login failed
  */
 public record LoginRun(String node, OutcomeRun run, @Nullable String detail) {
 
-    /** A run whose newest login ended longer ago says nothing about now. */
+    /** The age of its latest login beyond which a run is outdated and no longer reported. */
     static final Duration STALE = Duration.ofSeconds(10);
 
-    /** The run that a login is part of: the one before, gone on, or a new one. */
+    /**
+     * Returns the run that includes a new login: either the previous run, extended, or a new one.
+     */
     public static LoginRun after(
             @Nullable LoginRun before,
             String node,
@@ -28,7 +30,7 @@ public record LoginRun(String node, OutcomeRun run, @Nullable String detail) {
         return new LoginRun(node, OutcomeRun.after(known, outcome, at, nanos), detail);
     }
 
-    /** What is told of it; null when it is stale. */
+    /** Returns this run as it is reported in an observation, or null if it is stale. */
     public NodeObserved.@Nullable Logins seen(long nanos) {
         return nanos - run.lastNanos() > STALE.toNanos()
                 ? null

@@ -3,8 +3,9 @@ package io.pgbaton.monitor.domain;
 import java.time.Duration;
 
 /**
- * An unbroken run of refused or silent probes, in any mix. Times are when the probes were sent, on
- * the monotonic clock, so the node was unavailable for at least {@link #length}.
+ * A run of consecutive probes that were refused or silent, in any mix. The times are those at which
+ * the probes were sent, on the monotonic clock, so the node was unavailable for at least {@link
+ * #length}.
  */
 public record Misses(long firstNanos, long lastNanos) {
 

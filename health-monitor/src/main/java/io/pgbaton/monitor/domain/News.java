@@ -14,14 +14,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether an observation tells what the one before it did not. What only moves on, such as WAL
- * positions and heartbeats, is no news: it may be told a little later, together with others.
+ * Decides whether an observation differs significantly from the previous one. Values that advance
+ * all the time, such as WAL positions and heartbeats, do not count, so an observation that changes
+ * only those may be published a little later in a batch.
  */
 public final class News {
 
     private News() {}
 
-    /** Every probe that was not answered is news: runs of them convict. */
+    /**
+     * Returns whether a node's observation must be published immediately. Every failed probe must
+     * be, because a run of failed probes is the evidence for a failover.
+     */
     public static boolean in(@Nullable NodeObserved before, NodeObserved now) {
         return before == null
                 || now.outcome() != ProbeOutcome.ANSWERED
@@ -32,7 +36,10 @@ public final class News {
                 || !still(before.state()).equals(still(now.state()));
     }
 
-    /** A pool that leads elsewhere, is paused or resumed, came or went, or lets nobody new in. */
+    /**
+     * Returns whether a pool's observation must be published immediately, because its routing,
+     * pause state, reachability, remarks or login outcome has changed.
+     */
     public static boolean in(@Nullable PoolObserved before, PoolObserved now) {
         return before == null
                 || before.reachable() != now.reachable()
@@ -52,7 +59,7 @@ public final class News {
         return heartbeat == null ? null : heartbeat.outcome();
     }
 
-    /** The state without what moves on by itself. */
+    /** Returns a node's state without the values that advance all the time. */
     private static NodeState still(NodeState state) {
         Receiver receiver = state.receiver();
         List<Sender> senders =

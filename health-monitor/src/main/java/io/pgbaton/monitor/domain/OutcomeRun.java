@@ -6,15 +6,15 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An unbroken run of one outcome. Its length is measured on the monotonic clock only, from the end
- * of its first probe to the end of its last.
+ * A run of consecutive probes with the same outcome. Its length is measured only on the monotonic
+ * clock, from the end of its first probe to the end of its last.
  *
- * @param since when it began, by the wall clock
- * @param sinceNanos the same by the monotonic clock
- * @param lastNanos when its newest probe ended, by the monotonic clock
- * @param count its probes, at least 1
- * @param misses the unbroken run of refused and silent probes that this run is part of; null if it
- *     is neither
+ * @param since the start of the run, by the wall clock
+ * @param sinceNanos the start of the run, on the monotonic clock
+ * @param lastNanos the end of the latest probe, on the monotonic clock
+ * @param count the number of probes, at least 1
+ * @param misses the run of consecutive refused or silent probes that includes this run, or null for
+ *     any other outcome
  */
 public record OutcomeRun(
         ProbeOutcome outcome,
@@ -24,13 +24,17 @@ public record OutcomeRun(
         int count,
         @Nullable Misses misses) {
 
-    /** The run that a probe is part of, for callers that only know when it ended. */
+    /**
+     * Returns the run that includes a new probe, for callers that know only when the probe ended.
+     */
     public static OutcomeRun after(
             @Nullable OutcomeRun before, ProbeOutcome outcome, Instant at, long nanos) {
         return after(before, outcome, at, new ProbeTimes(nanos, nanos, Duration.ZERO));
     }
 
-    /** The run that a probe is part of: the one before, gone on, or a new one. */
+    /**
+     * Returns the run that includes a new probe: either the previous run, extended, or a new one.
+     */
     public static OutcomeRun after(
             @Nullable OutcomeRun before, ProbeOutcome outcome, Instant at, ProbeTimes probe) {
         long nanos = probe.endedNanos();
@@ -52,12 +56,15 @@ public record OutcomeRun(
                 : new Misses(before.firstNanos(), probe.startedNanos());
     }
 
-    /** How long it has lasted. */
+    /** Returns how long this run has lasted. */
     public Duration age() {
         return Duration.ofNanos(lastNanos - sinceNanos);
     }
 
-    /** How long each probe was refused or silent; null when the newest was neither. */
+    /**
+     * Returns how long all probes have been refused or silent, or null if the latest probe was
+     * neither.
+     */
     public @Nullable Duration missing() {
         return misses == null ? null : misses.length();
     }

@@ -9,29 +9,31 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of this vantage's own logins through a pool.
+ * The results of this vantage's test logins through a pool.
  *
- * @param run the unbroken run of the newest login's outcome; null where that says nothing
- * @param ownOnly whether it was refused for its own role: clients may get in all the same
- * @param detail why the newest one failed
- * @param worked whether any got in yet
+ * @param run the run of consecutive logins with the latest outcome, or null if there is no current
+ *     result
+ * @param ownOnly whether the failure is specific to the monitor's role, so that clients may still
+ *     be able to log in
+ * @param detail the reason why the latest login failed
+ * @param worked whether any test login has succeeded so far
  */
 public record PoolLogins(
         @Nullable OutcomeRun run, boolean ownOnly, @Nullable String detail, boolean worked) {
 
-    /** Nothing was tried yet. */
+    /** The state before the first test login. */
     public static final PoolLogins NONE = new PoolLogins(null, false, null, false);
 
-    /** None is tried at present. */
+    /** Returns the state while test logins are suspended. */
     public PoolLogins interrupted() {
         return new PoolLogins(null, false, null, worked);
     }
 
     /**
-     * After one more login.
+     * Returns the state after one more test login.
      *
-     * @param user who logged in
-     * @param failure null when a server answered
+     * @param user the role that logged in
+     * @param failure the login's failure, or null if a server responded
      */
     public PoolLogins after(String user, @Nullable NodeException failure, Instant at, long nanos) {
         if (failure == null) {
@@ -50,7 +52,10 @@ public record PoolLogins(
         };
     }
 
-    /** PgBouncer passes on what the server said, and often no SQLSTATE with it. */
+    /**
+     * Returns whether a failure is specific to the given role. The message is checked too, because
+     * PgBouncer often forwards the server's error without its SQLSTATE.
+     */
     private static boolean concerns(String user, NodeException failure) {
         String state = String.valueOf(failure.sqlState());
         String message = String.valueOf(failure.getMessage());
@@ -63,8 +68,9 @@ public record PoolLogins(
     }
 
     /**
-     * Adds what is known to what was seen of the pool. A role that never got in proves nothing:
-     * then a remark says so.
+     * Returns a pool's observation with the login results added. If the monitor's own role has
+     * never been able to log in, its failure proves nothing about clients, and only a remark is
+     * added.
      */
     public PoolObserved in(PoolObserved seen, String user) {
         if (!seen.reachable() || !seen.paused().isEmpty() || seen.logins() != null) {

@@ -2,10 +2,10 @@ package io.pgbaton.monitor.domain;
 
 import io.pgbaton.events.PoolObserved;
 
-/** Looks at one pool, in the way of its software. One thread looks. */
+/** Checks one pool, using the admin interface of its pooler. Used by a single thread. */
 public interface PoolObserver extends AutoCloseable {
 
-    /** Looks once; never throws: a pool that does not answer is an observation too. */
+    /** Checks the pool once. Never throws: an unreachable pool also yields an observation. */
     PoolObserved look(String cluster, String vantage);
 
     @Override

@@ -5,22 +5,25 @@ import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** How one probe of a node ended. */
+/** The result of one probe of a node. */
 public sealed interface ProbeResult {
 
-    /** The node was asked, and what came of it is evidence. */
+    /**
+     * The result of a probe that was actually attempted, and is therefore evidence about the node.
+     */
     sealed interface Evidence extends ProbeResult {
         ProbeOutcome outcome();
     }
 
     /**
-     * The node was not asked, for a fault on our side: no evidence of anything.
+     * The probe was not attempted because of a problem on the monitor's side, so there is no
+     * evidence about the node.
      *
-     * @param trouble what is wrong, and what to do
+     * @param trouble the problem and its remedy
      */
     record NotAsked(String trouble) implements ProbeResult {}
 
-    /** The node said how it is. */
+    /** The node responded with its state. */
     record Answered(NodeState state) implements Evidence {
         @Override
         public ProbeOutcome outcome() {
@@ -29,16 +32,16 @@ public sealed interface ProbeResult {
     }
 
     /**
-     * The node did not.
+     * The probe was attempted, but the node did not return its state.
      *
-     * @param detail the error's text, with its SQLSTATE where the server sent one
+     * @param detail the error message, with the SQLSTATE if the server sent one
      */
     record Failed(ProbeOutcome outcome, String detail) implements Evidence {}
 
     /**
-     * Tells a failure apart as the verdict needs it. A connection that broke, fresh ones included,
-     * said nothing at all: that is silence, and never the proof that a refusal is. An unidentified
-     * server hides the node, which may be running elsewhere, so that is silence too.
+     * Classifies a failure as the verdict requires. A broken connection, even a new one, counts as
+     * silent, because it does not prove that the server is down as a refused connection does. An
+     * unidentified server also counts as silent, because the real node may be running elsewhere.
      */
     static ProbeResult of(NodeException failure) {
         String detail = detail(failure);

@@ -3,15 +3,16 @@ package io.pgbaton.monitor.domain;
 import java.time.Duration;
 
 /**
- * When a probe ran, on the monotonic clock.
+ * The start and end of a probe, on the monotonic clock.
  *
- * @param timeout the timeout of its connection attempt, and of its query
+ * @param timeout the timeout of the probe's connection attempt, and of its query
  */
 public record ProbeTimes(long startedNanos, long endedNanos, Duration timeout) {
 
     /**
-     * Returns since when a missed probe proves that the node was unavailable. One that took longer
-     * than its timeout had an answer at first, or ran while the monitor itself was stalled.
+     * Returns the time from which a missed probe proves that the node was unavailable. If the probe
+     * took longer than its timeout, the node responded at first or the monitor itself was stalled,
+     * so only the last timeout period counts.
      */
     long missedSince() {
         return Math.max(startedNanos, endedNanos - timeout.toNanos());

@@ -4,12 +4,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules the <em>deciding probe</em> of a node that is being missed: it is sent exactly {@code
- * failover.silence} after the first missed probe (docs/failover.md, "Detection").
+ * Schedules the <em>deciding probe</em> of a node whose probes are failing: it is sent exactly
+ * {@code failover.silence} after the first missed probe (docs/failover.md, "Detection").
  *
- * <p>The deciding probe has a quarter of the usual timeout, because clients are waiting for it. A
- * node that was slow or distant before it was missed gets more, up to the whole timeout. All times
- * are on the monotonic clock.
+ * <p>The deciding probe has a quarter of the usual timeout, because clients are waiting for its
+ * result. A node that was slow or distant before its probes failed gets more, up to the whole
+ * timeout. All times are on the monotonic clock.
  *
  * @param timeout the usual timeout of a connection attempt or a query
  */
@@ -17,7 +17,10 @@ public record SilenceDeadline(Duration silence, Duration timeout) {
 
     private static final int SHORTEST_PART = 4;
 
-    /** A new connection with TLS and SCRAM, and its first queries, need about this many. */
+    /**
+     * The approximate number of round trips that a new connection with TLS and SCRAM needs,
+     * including its first queries.
+     */
     private static final int ROUND_TRIPS = 8;
 
     /**

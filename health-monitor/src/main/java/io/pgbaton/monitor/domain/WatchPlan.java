@@ -14,10 +14,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What of one cluster is to be watched, as its spec and topology say now.
+ * The nodes and pools to monitor in one cluster, according to its current cluster file and
+ * topology.
  *
- * @param heartbeat where the heartbeat goes; null before adoption, during a switchover, and where
- *     the other site serves
+ * @param heartbeat the target of the heartbeat; null before adoption, during a switchover, and
+ *     while the other site is active
  */
 public record WatchPlan(
         String cluster,
@@ -28,9 +29,9 @@ public record WatchPlan(
     /**
      * A node to probe.
      *
-     * @param login who probes
-     * @param refusedGap how far apart two refusals must be
-     * @param silence how long a node must be missed before it counts as silent
+     * @param login the role that the probe logs in with
+     * @param refusedGap the minimum time between two refused connections that confirm a failure
+     * @param silence how long probes must fail before the node counts as silent
      * @param vantages all vantages of the cluster; at least one
      */
     public record NodeTarget(
@@ -41,13 +42,13 @@ public record WatchPlan(
             List<String> vantages) {}
 
     /**
-     * A pool to look at.
+     * A pool to check.
      *
-     * @param admin its console; named like the pool
-     * @param databases those that matter
-     * @param login who looks
-     * @param client who logs in through it
-     * @param nodes that it can lead to
+     * @param admin the address of the pool's admin interface, named after the pool
+     * @param databases the pool's databases that belong to the cluster
+     * @param login the user for the admin interface
+     * @param client the role for test logins through the pool
+     * @param nodes the nodes to which the pool can route
      */
     public record PoolTarget(
             PoolType type,
@@ -57,15 +58,18 @@ public record WatchPlan(
             Role client,
             List<ClusterSpec.Node> nodes) {}
 
-    /** The node that takes writes, and the epoch that it takes them in. */
+    /** The primary that receives the heartbeat, and its epoch. */
     public record HeartbeatTarget(NodeAddress address, Role login, Epoch epoch) {}
 
-    /** Watches nothing. */
+    /** Returns a plan that monitors nothing. */
     public static WatchPlan none(String cluster) {
         return new WatchPlan(cluster, List.of(), List.of(), null);
     }
 
-    /** The plan for a cluster; watches nothing as long as no spec of it reads. */
+    /**
+     * Returns the plan for a cluster. The plan is empty as long as the cluster has no valid cluster
+     * file.
+     */
     public static WatchPlan of(ClusterView view) {
         ClusterSpec spec = view.spec();
         if (spec == null) {
@@ -89,7 +93,9 @@ public record WatchPlan(
                 isSwitchedOver(view) || view.follows() ? null : heartbeat(view, spec));
     }
 
-    /** The node that the topology calls primary. */
+    /**
+     * Returns the primary according to the topology, or null while there is no heartbeat target.
+     */
     public @Nullable String primary() {
         return heartbeat == null ? null : heartbeat.address().node();
     }
@@ -106,7 +112,10 @@ public record WatchPlan(
                 spec.nodes());
     }
 
-    /** Then the primary is brought to a standstill: nothing is written to it any more. */
+    /**
+     * Returns whether a switchover is in progress. Writes to the primary are then stopped, so no
+     * heartbeat is written either.
+     */
     private static boolean isSwitchedOver(ClusterView view) {
         return view.recovering()
                 && view.journal() != null

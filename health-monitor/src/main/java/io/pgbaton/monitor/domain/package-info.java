@@ -1,6 +1,6 @@
 /**
- * What the monitor decides: how a probe's end is called, how long a run of one outcome is, when a
- * node is probed next and when the others are probed with it. Pure: no framework, no I/O.
+ * The health-monitor's logic: classifying a probe's result, measuring runs of the same outcome, and
+ * scheduling the probes of a node and of its cluster's other nodes. Uses no framework and no I/O.
  */
 @NullMarked
 package io.pgbaton.monitor.domain;

@@ -88,7 +88,7 @@ class HeartbeatRunTest {
         assertThat(after(null, SHUT, 0, 1).outcome()).isEqualTo(HeartbeatOutcome.FAILED);
     }
 
-    /** Who cannot connect has asked for no commit. */
+    /** A heartbeat that could not connect has not attempted a commit. */
     @Test
     void shouldNotBeginAHungRunWithoutAConnection() {
         // When
@@ -142,7 +142,7 @@ class HeartbeatRunTest {
         assertThat(full.seen(millis(10_101))).isNull();
     }
 
-    /** The probe that tells of it may have ended a moment before. */
+    /** The probe that reports a heartbeat may have ended just before the heartbeat was sent. */
     @Test
     void shouldNeverTellAnAgeBelowZero() {
         // Given

@@ -39,7 +39,10 @@ class OutcomeRunTest {
         assertThat(run.since()).isEqualTo(WALL.plusMillis(millis - (length - 1) * 7L));
     }
 
-    /** A half-dead host refuses now and is silent now: it is missed all the while. */
+    /**
+     * A failing host may alternate between refusing connections and not responding; both count
+     * toward one run of missed probes.
+     */
     @Property
     void shouldMeasureTheUnbrokenRunOfMissesWhicheverTheyAre(
             @ForAll @Size(min = 1, max = 40) List<ProbeOutcome> history) {

@@ -19,7 +19,7 @@ class PoolLoginsTest {
 
     private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
 
-    /** As PgBouncer 1.24 and PostgreSQL 17 say it. */
+    /** The messages are those of PgBouncer 1.24 and PostgreSQL 17. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -76,7 +76,7 @@ class PoolLoginsTest {
                 .isEqualTo(new PoolObserved.Logins(outcome, false, 0, "too many connections"));
     }
 
-    /** They wait because somebody wants it. */
+    /** Clients of a paused pool are meant to wait, so a login timeout is not a failure. */
     @Test
     void shouldSayNothingWhileClientsAreHeldBack() {
         // When

@@ -8,15 +8,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a pgpool may be given back a node that it gave up. Each time may end its clients' sessions,
- * so a node that does not stay is tried ever more rarely: after half a minute, one, two, up to an
- * hour. One that has stayed for a while begins anew.
+ * Schedules when a standby that pgpool-II has detached may be reattached. Each attempt can close
+ * client sessions, so a node that keeps being detached is retried with exponential backoff: after
+ * 30 s, one minute, two minutes, and so on up to an hour. The backoff is reset once the node has
+ * stayed attached for a while.
  *
- * @param nodes by name; those that have always been in use are missing
+ * @param nodes the backoff state by node name; nodes that were never detached are absent
  */
 public record Comebacks(Map<String, Trial> nodes) {
 
-    /** No node was ever out. */
+    /** The initial state, in which no node has been detached. */
     public static final Comebacks NONE = new Comebacks(Map.of());
 
     private static final Duration FIRST = Duration.ofSeconds(30);
@@ -28,12 +29,12 @@ public record Comebacks(Map<String, Trial> nodes) {
     }
 
     /**
-     * How a node has fared.
+     * The backoff state of one node.
      *
-     * @param tries how often it came back without staying
-     * @param next when it may be tried again
-     * @param usedSince null: it is out
-     * @param counted whether the coming back that follows is in {@code tries} already
+     * @param tries the number of times that the node was reattached without staying attached
+     * @param next the earliest time for the next attempt
+     * @param usedSince the time since which the node has been attached, or null if it is detached
+     * @param counted whether {@code tries} already includes the node's next return
      */
     public record Trial(int tries, Instant next, @Nullable Instant usedSince, boolean counted) {
 
@@ -60,7 +61,10 @@ public record Comebacks(Map<String, Trial> nodes) {
         }
     }
 
-    /** After a look: the nodes that pgpool uses, and those that it does not. */
+    /**
+     * Returns the state after a check of pgpool that found the {@code used} nodes attached and the
+     * {@code out} nodes detached.
+     */
     public Comebacks seen(Set<String> used, Set<String> out, Instant now) {
         Map<String, Trial> after = new HashMap<>();
         nodes.forEach(
@@ -73,14 +77,14 @@ public record Comebacks(Map<String, Trial> nodes) {
         return new Comebacks(after);
     }
 
-    /** After this node was given back. */
+    /** Returns the state after an attempt to reattach a node. */
     public Comebacks tried(String node, Instant now) {
         Map<String, Trial> after = new HashMap<>(nodes);
         after.merge(node, Trial.FRESH.tried(now), (old, first) -> old.tried(now));
         return new Comebacks(after);
     }
 
-    /** Whether a node that is out may be given back. */
+    /** Returns whether a detached node may be reattached now. */
     public boolean due(String node, Instant now) {
         Trial trial = nodes.get(node);
         return trial == null || !now.isBefore(trial.next());

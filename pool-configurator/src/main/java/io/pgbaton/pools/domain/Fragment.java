@@ -8,10 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The file that {@code pgbouncer.ini} takes in by {@code %include}: which epoch it belongs to, and
- * where each database leads.
+ * The content of the file that {@code pgbouncer.ini} reads with {@code %include}: the epoch that it
+ * belongs to, and the server for each database.
  *
- * @param databases in the spec's order
+ * @param databases the pool's databases, in the order of the cluster file
  */
 public record Fragment(String cluster, Target target, List<String> databases) {
 
@@ -22,10 +22,10 @@ public record Fragment(String cluster, Target target, List<String> databases) {
         databases = List.copyOf(databases);
     }
 
-    /** Whose a fragment is, by its header. */
+    /** The cluster and epoch that an include file's header names. */
     public record Header(String cluster, Epoch epoch) {}
 
-    /** The header of a fragment's text; empty where there is none. */
+    /** Parses the header of an include file. Returns empty if the text has none. */
     public static Optional<Header> header(String text) {
         Matcher matcher = HEADER.matcher(text);
         return matcher.find()
@@ -34,7 +34,10 @@ public record Fragment(String cluster, Target target, List<String> databases) {
                 : Optional.empty();
     }
 
-    /** Whether a file with this text carries a higher epoch of the same cluster. */
+    /**
+     * Returns whether the given file content has a higher epoch of the same cluster than this
+     * fragment.
+     */
     public boolean isBelow(String text) {
         return header(text)
                 .filter(h -> h.cluster().equals(cluster))
@@ -43,9 +46,10 @@ public record Fragment(String cluster, Target target, List<String> databases) {
     }
 
     /**
-     * The text. It opens its own section, so that it may be included anywhere in {@code
-     * pgbouncer.ini} where no other section goes on after it (tried with 1.24.1; naming the section
-     * twice is allowed). Names stand unquoted, because the file knows no quoted keys.
+     * Returns the text of the include file. It opens its own {@code [databases]} section, so it may
+     * be included anywhere in {@code pgbouncer.ini} except in the middle of another section (tested
+     * with 1.24.1, which allows a repeated section name). Database names are unquoted, because the
+     * file format has no quoted keys.
      */
     public String text() {
         StringBuilder text =
@@ -70,9 +74,10 @@ public record Fragment(String cluster, Target target, List<String> databases) {
     }
 
     /**
-     * PgBouncer resolves host names and reconnects on its own, so the check has to run on each of
-     * its server connections, before a client gets that connection. PgBouncer ignores errors of
-     * this query. The session therefore terminates itself, which every role may do.
+     * Returns the {@code connect_query} that ends a server connection unless it has reached the
+     * identified primary. PgBouncer resolves host names and reconnects on its own, so the check
+     * must run on each server connection before a client gets it. PgBouncer ignores errors of this
+     * query, so the session terminates itself, which every role may do.
      */
     private String connectQuery() {
         PrimaryCheck check = target.check();

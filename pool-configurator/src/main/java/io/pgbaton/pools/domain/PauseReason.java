@@ -3,17 +3,19 @@ package io.pgbaton.pools.domain;
 import io.pgbaton.cluster.domain.Epoch;
 import java.time.Instant;
 
-/** Why clients should queue instead of reaching the primary. */
+/** The reason why a pool should queue its clients instead of routing them to the primary. */
 public sealed interface PauseReason {
 
-    /** In words, for events. */
+    /** Returns a description of the reason, for use in events. */
     String text();
 
     /**
-     * The primary is suspected: a bounded pause, once.
+     * The primary is suspected to have failed. The pool pauses once per suspicion, for a limited
+     * time.
      *
-     * @param id the suspicion's create revision; a suspicion that comes back has another one
-     * @param since when it was raised, by the decider's clock
+     * @param id the create revision of the suspicion's etcd key, which differs if the suspicion is
+     *     raised again
+     * @param since the time at which the suspicion was raised, by the decider's clock
      */
     record Suspected(long id, Epoch epoch, Instant since) implements PauseReason {
         @Override
@@ -27,10 +29,11 @@ public sealed interface PauseReason {
     }
 
     /**
-     * A recovery or a switchover of this epoch is under way: paused until it ends.
+     * A failover or switchover is in progress. The pool stays paused until it ends.
      *
-     * @param epoch the epoch that it is to seal
-     * @param planned whether the decider waits until no transaction runs any more: a switchover
+     * @param epoch the epoch that the failover or switchover will seal
+     * @param planned whether this is a switchover, for which the decider waits until no transaction
+     *     is running
      */
     record Recovering(Epoch epoch, boolean planned) implements PauseReason {
         @Override
@@ -42,8 +45,8 @@ public sealed interface PauseReason {
     }
 
     /**
-     * The epoch is sealed, and the pool that this one leads through does not reach its primary yet:
-     * paused until it does.
+     * The new epoch is sealed, but the pool through which this pool routes has not reached the new
+     * primary yet. This pool stays paused until it has.
      */
     record Following(Epoch epoch) implements PauseReason {
         @Override

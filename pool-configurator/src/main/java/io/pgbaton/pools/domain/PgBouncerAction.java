@@ -2,25 +2,25 @@ package io.pgbaton.pools.domain;
 
 import java.util.List;
 
-/** One thing to do to a pool. Each may be done twice, or by two configurators, without harm. */
+/** One action on a PgBouncer. Every action is safe to repeat, also by a second configurator. */
 public sealed interface PgBouncerAction {
 
-    /** Do nothing at all, and say why. */
+    /** Changes nothing, and reports the reason. */
     record Refuse(String reason) implements PgBouncerAction {}
 
-    /** Let a database's clients queue; does not wait for running transactions. */
+    /** Pauses a database so that its clients are queued. Does not wait for running transactions. */
     record Pause(String database) implements PgBouncerAction {}
 
-    /** Replace the fragment in one step. */
+    /** Replaces the include file atomically. */
     record WriteFragment(Fragment fragment) implements PgBouncerAction {}
 
-    /** Have PgBouncer read its files. */
+    /** Makes PgBouncer reload its configuration files. */
     record Reload() implements PgBouncerAction {}
 
-    /** Let a database's clients go on. */
+    /** Resumes a paused database. */
     record Resume(String database) implements PgBouncerAction {}
 
-    /** End these connections to another address than the target's. */
+    /** Closes server connections that go to an address other than the target's. */
     record Cut(String database, List<ServerConnection> servers) implements PgBouncerAction {
         public Cut {
             servers = List.copyOf(servers);

@@ -7,23 +7,24 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is to be done next about a pool; nothing, when it is as it should be. After every plan that
- * is not empty one looks again: the empty plan is the verification.
+ * Computes the next actions that bring a PgBouncer to its declared state. The caller checks the
+ * pool again after performing them, so an empty list of actions verifies the result.
  *
  * <ol>
- *   <li>An epoch below one that was seen is refused, wherever it was seen (I7).
- *   <li>Where clients are to queue they queue first.
- *   <li>The fragment is replaced and read, until new connections go to the target and nowhere else.
- *   <li>Only when new connections go to the target clients go on, and then at once; a database of
- *       this pool is never paused without a reason, but for those that a person has paused.
- *   <li>What is still connected elsewhere is ended: an old primary gets no traffic (I8).
+ *   <li>An epoch lower than one that has been seen anywhere is refused (I7).
+ *   <li>If clients must be queued, the databases are paused first.
+ *   <li>The include file is replaced and reloaded, until all new connections go to the target.
+ *   <li>The databases are resumed as soon as new connections go to the target, and not before. None
+ *       stays paused without a reason, unless an operator paused it.
+ *   <li>Remaining connections to other servers are closed, so that an old primary gets no traffic
+ *       (I8).
  * </ol>
  *
  * @param cluster the cluster's name
- * @param target where clients are to go
- * @param databases the databases of the pool that belong to this cluster
- * @param queue whether clients are to queue
- * @param byHand the databases that a person has paused, which are left so
+ * @param target the server to which clients must be routed
+ * @param databases the pool's databases that belong to this cluster
+ * @param queue whether clients must be queued
+ * @param byHand the databases that an operator has paused, which stay paused
  */
 public record PgBouncerPlan(
         String cluster, Target target, List<String> databases, boolean queue, Set<String> byHand) {
@@ -33,16 +34,16 @@ public record PgBouncerPlan(
         byHand = Set.copyOf(byHand);
     }
 
-    /** The fragment as it should stand on disk. */
+    /** Returns the include file that should be on disk. */
     public Fragment fragment() {
         return new Fragment(cluster, target, databases);
     }
 
     /**
-     * Why nothing may be done; empty when it may.
+     * Returns the reason why the pool must not be changed, or empty if it may be.
      *
-     * @param seen the highest epoch that this process, or the store's record of this pool, has seen
-     * @param text the fragment on disk
+     * @param seen the highest epoch known to this process or recorded for this pool in etcd
+     * @param text the current content of the include file
      */
     public Optional<PgBouncerAction.Refuse> refusal(Epoch seen, String text) {
         if (seen.compareTo(target.epoch()) > 0) {
@@ -67,7 +68,7 @@ public record PgBouncerPlan(
     }
 
     /**
-     * The next actions, in order.
+     * Returns the next actions, in order.
      *
      * @param seen the highest epoch seen so far
      */
@@ -98,7 +99,10 @@ public record PgBouncerPlan(
         return actions;
     }
 
-    /** What differs from the declaration, in words; empty when nothing does. */
+    /**
+     * Returns a description of how the pool differs from its declared state, or empty if it does
+     * not.
+     */
     public Optional<String> drift(PgBouncerSnapshot look) {
         List<String> found = new ArrayList<>();
         if (look.fragment().isEmpty()) {
@@ -122,7 +126,7 @@ public record PgBouncerPlan(
         return found.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", found));
     }
 
-    /** The declaration in words. */
+    /** Returns a description of the declared state. */
     public String expectation() {
         return String.join(", ", databases)
                 + " at "
@@ -155,8 +159,10 @@ public record PgBouncerPlan(
     }
 
     /**
-     * A reload marks every connection to the old address as closing; the mark is asked for, so that
-     * a name that PgBouncer resolves otherwise than we do costs no client its connection.
+     * Adds actions that close the connections in use to servers other than the target. Only
+     * connections that PgBouncer has marked for closing are included, as a reload does for all
+     * connections to the old address. This way no client is disconnected merely because PgBouncer
+     * resolves a host name differently than the configurator.
      */
     private void cuts(PgBouncerSnapshot look, List<PgBouncerAction> actions) {
         if (look.targetAddresses().isEmpty()) {

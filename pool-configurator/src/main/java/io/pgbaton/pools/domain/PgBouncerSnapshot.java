@@ -5,12 +5,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What was found of a pool.
+ * The observed state of a PgBouncer.
  *
- * @param fragment the file's text; empty when there is none
- * @param databases by name
- * @param servers empty where they were not looked at
- * @param targetAddresses the numeric addresses of the target's host; empty when it does not resolve
+ * @param fragment the content of the include file, or empty if there is no file
+ * @param databases the databases, by name
+ * @param servers the server connections, or an empty list if they were not queried
+ * @param targetAddresses the numeric addresses of the target's host, or an empty set if the name
+ *     does not resolve
  */
 public record PgBouncerSnapshot(
         String fragment,

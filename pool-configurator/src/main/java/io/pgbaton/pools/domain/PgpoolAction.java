@@ -1,14 +1,17 @@
 package io.pgbaton.pools.domain;
 
-/** One order to a pgpool; see {@link PgpoolPlan}. */
+/** One PCP command for a pgpool-II; see {@link PgpoolPlan}. */
 public sealed interface PgpoolAction {
 
-    /** Have it use a node again. */
+    /** Attaches a detached backend. */
     record Attach(int backend) implements PgpoolAction {}
 
-    /** Have it write to a node, and use no other until that is attached: every session ends. */
+    /**
+     * Makes a backend pgpool's primary. pgpool closes all sessions, and uses no other backend until
+     * that is attached again.
+     */
     record Lead(int backend) implements PgpoolAction {}
 
-    /** Order nothing, and say why. */
+    /** Sends no command, and reports the reason. */
     record Refuse(String reason) implements PgpoolAction {}
 }

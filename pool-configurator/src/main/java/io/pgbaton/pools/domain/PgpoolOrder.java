@@ -5,28 +5,35 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last order to a pgpool. One that stays without effect is repeated ever more rarely: pgpool
- * may be at it for long, or drop it without a word, as its watchdog does without a quorum.
+ * The latest PCP command sent to a pgpool-II. A command that has no effect is repeated with
+ * exponential backoff, because pgpool may take a long time to execute it, or may drop it silently,
+ * as its watchdog does without a quorum.
  *
- * @param target whom it is to lead to
- * @param times how often it was given
+ * @param target the primary to which pgpool must be routed
+ * @param times the number of times that the command has been sent
  */
 public record PgpoolOrder(Target target, PgpoolAction action, Instant at, int times) {
 
-    /** An order takes some ten milliseconds, and PCP is away for one second after it. */
+    /**
+     * The time allowed for a command to take effect. A command takes tens of milliseconds, and PCP
+     * is then unavailable for one second.
+     */
     public static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private static final int MOST = 4;
 
-    /** Whether it may still come about. */
+    /**
+     * Returns whether this command is for the given target, and recent enough that it may still
+     * take effect.
+     */
     public boolean underWay(Target to, Instant now) {
         return target.equals(to) && now.isBefore(at.plus(PATIENCE));
     }
 
     /**
-     * The next order; null where it would come too soon.
+     * Returns the next command to send, or null if it is too early to repeat the previous one.
      *
-     * @param last null: there was none
+     * @param last the previous command, or null if there was none
      */
     public static @Nullable PgpoolOrder next(
             @Nullable PgpoolOrder last, Target target, PgpoolAction action, Instant now) {

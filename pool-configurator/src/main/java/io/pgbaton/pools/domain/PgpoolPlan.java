@@ -5,28 +5,28 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a pgpool is led to a primary.
+ * Computes the PCP commands that route a pgpool-II to the primary.
  *
  * <ol>
- *   <li>It is there when a new session reaches the identified primary on the sealed timeline: an
- *       old primary writes on an older one, if at all.
- *   <li>If not, it is told the node by number. It looks for no primary by itself then, which could
- *       take as long as a dead host, and find another. It takes that order only for a node that it
- *       uses: one that it does not is attached first.
- *   <li>That leaves it without standbys: each is attached again that streams from the primary,
- *       unless it is to stay out.
+ *   <li>pgpool is routed correctly if a new session reaches the identified primary on the sealed
+ *       timeline. An old primary writes on an earlier timeline, if at all.
+ *   <li>Otherwise pgpool is given the primary's backend number. It then does not search for a
+ *       primary itself, which could wait for a dead host and find the wrong node. pgpool accepts
+ *       that command only for an attached backend, so a detached one is attached first.
+ *   <li>That command detaches all standbys. Each standby that streams from the primary is attached
+ *       again, unless it must stay detached.
  * </ol>
  *
- * @param timeline that the target's node was sealed on
+ * @param timeline the timeline on which the target node was sealed as the primary
  */
 public record PgpoolPlan(Target target, int timeline) {
 
-    /** Whether clients reach the target. */
+    /** Returns whether the node that a session reached is the target primary. */
     public boolean fulfilledBy(ReachedNode reached) {
         return reached.identified() && !reached.recovering() && reached.timeline() == timeline;
     }
 
-    /** The next step to having it write to the target. */
+    /** Returns the next command that is needed to make the target pgpool's primary. */
     public PgpoolAction lead(List<PgpoolBackend> backends) {
         Optional<PgpoolBackend> wanted = preferred(backends, target.node());
         if (wanted.isEmpty()) {
@@ -42,9 +42,10 @@ public record PgpoolPlan(Target target, int timeline) {
     }
 
     /**
-     * What it is to use again. A node that it has twice needs one of them.
+     * Returns the backends to attach. If a node is configured as two backends, one attached backend
+     * is enough.
      *
-     * @param returning the standbys that it may be given back
+     * @param returning the standbys that may be reattached
      */
     public List<PgpoolBackend> complete(List<PgpoolBackend> backends, Set<String> returning) {
         return returning.stream()
@@ -54,7 +55,9 @@ public record PgpoolPlan(Target target, int timeline) {
                 .toList();
     }
 
-    /** Of a node that it has twice the one that it uses. */
+    /**
+     * Returns a node's backend. If the node is configured twice, an attached backend is preferred.
+     */
     private static Optional<PgpoolBackend> preferred(List<PgpoolBackend> backends, String node) {
         List<PgpoolBackend> same = backends.stream().filter(b -> b.node().equals(node)).toList();
         return same.stream()

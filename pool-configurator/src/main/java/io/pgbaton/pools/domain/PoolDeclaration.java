@@ -9,23 +9,24 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store declares, as far as a pool is concerned.
+ * The state that etcd declares for a pool.
  *
- * @param target null until a topology is sealed whose primary the spec knows
- * @param pauseReason what speaks for a pause; null: nothing
- * @param timeline of the target's node since it was sealed; 0 while there is no target
+ * @param target the primary to route to; null until a topology is sealed whose primary is in the
+ *     cluster file
+ * @param pauseReason the reason to pause clients, or null if there is none
+ * @param timeline the timeline on which the target node was sealed, or 0 while there is no target
  */
 public record PoolDeclaration(
         @Nullable Target target, @Nullable PauseReason pauseReason, int timeline) {
 
-    /** Nothing is known. */
+    /** The declaration that applies while nothing is known, which leaves the pool unchanged. */
     public static final PoolDeclaration NONE = new PoolDeclaration(null, null, 0);
 
     /**
-     * Reads the declared state.
+     * Derives a pool's declared state from the cluster's records in etcd.
      *
-     * <p>A suspicion counts only for the epoch in force, because its lease may outlive the primary
-     * it was about.
+     * <p>A suspicion counts only for the current epoch, because its lease may outlive the primary
+     * that it refers to.
      *
      * @param suspicionId the create revision of the suspicion's key
      */
@@ -66,17 +67,21 @@ public record PoolDeclaration(
                 target == null ? null : target.checkedBy(check), pauseReason, timeline);
     }
 
-    /** This declaration for a pool that leads to another pool in the place of a node. */
+    /**
+     * Returns this declaration for a pool that routes through another pool instead of directly to a
+     * node.
+     */
     public PoolDeclaration through(ClusterSpec.Pool behind) {
         return new PoolDeclaration(
                 target == null ? null : target.through(behind), pauseReason, timeline);
     }
 
     /**
-     * This declaration for a pool whose clients must wait for the pool behind it. While that one
-     * has never been seen to lead anywhere this one is left as it is.
+     * Returns this declaration for a pool whose clients must wait until the pool behind it has been
+     * rerouted. If that pool has never been routed successfully, the result leaves this pool
+     * unchanged.
      *
-     * @param led the epoch that the pool behind was led to
+     * @param led the epoch that has been applied to the pool behind
      */
     public PoolDeclaration behind(Epoch led) {
         if (led.equals(Epoch.NONE)) {

@@ -6,27 +6,31 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * What a configurator wants of a pool, and why; the table of moves is {@link PoolTransitions}.
+ * The state that a configurator wants a pool to be in, with the reason. {@link PoolTransitions}
+ * defines the transitions.
  *
- * <p>{@code served} is the newest epoch that this pool was verified to serve, {@link Epoch#NONE}
+ * <p>{@code served} is the latest epoch that the pool was verified to serve, or {@link Epoch#NONE}
  * before the first.
  */
 public sealed interface PoolState {
 
-    /** Whether the pool's databases are to queue their clients. */
+    /** Returns whether the pool's databases must queue their clients. */
     default boolean queues() {
         return false;
     }
 
-    /** The newest epoch that was verified. */
+    /** Returns the latest epoch that the pool was verified to serve. */
     Epoch served();
 
-    /** The state's name as {@code GET /pools} shows it: a class that is renamed changes it. */
+    /**
+     * Returns the state's name as shown by {@code GET /pools}. The name is derived from the class,
+     * so renaming a state class changes the API.
+     */
     default String label() {
         return getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT);
     }
 
-    /** Nothing is declared yet: the pool is left as it is. */
+    /** Nothing is declared yet, so the pool is left unchanged. */
     record Waiting() implements PoolState {
         @Override
         public Epoch served() {
@@ -35,9 +39,9 @@ public sealed interface PoolState {
     }
 
     /**
-     * A new epoch is being applied.
+     * The pool is being rerouted to a new epoch's primary.
      *
-     * @param since when it was seen
+     * @param since the time at which the new epoch was seen
      */
     record Turning(Epoch epoch, Instant since) implements PoolState {
         @Override
@@ -46,13 +50,14 @@ public sealed interface PoolState {
         }
     }
 
-    /** Verified: clients reach this epoch's primary, and nobody else's. */
+    /** The pool has been verified to route clients only to this epoch's primary. */
     record Serving(Epoch served) implements PoolState {}
 
     /**
-     * Clients queue.
+     * The pool queues its clients.
      *
-     * @param until when a suspicion's pause ends by itself; {@link Instant#MAX} for a recovery's
+     * @param until the time at which a pause for a suspicion expires; {@link Instant#MAX} for a
+     *     failover or switchover
      */
     record Paused(Epoch served, PauseReason reason, Instant since, Instant until)
             implements PoolState {
@@ -62,25 +67,31 @@ public sealed interface PoolState {
         }
     }
 
-    /** The suspicion outlasted its bound: clients go on although it stands. */
+    /**
+     * The primary is still suspected, but the pause has reached its time limit, so clients are
+     * served again.
+     */
     record Outlasted(Epoch served, PauseReason.Suspected suspicion) implements PoolState {}
 
     /**
-     * The state that follows from what is declared now; this one when nothing calls for another.
+     * Returns the state that follows from the current declaration, or this state if no transition
+     * applies.
      *
-     * @param bound how long a suspicion alone may hold clients back
+     * @param bound how long clients may be paused while the primary is only suspected
      */
     default PoolState next(PoolDeclaration declaration, Instant now, Duration bound) {
         return PoolTransitions.apply(
                 this, PoolTransitions.stimulus(this, declaration, now), declaration, now, bound);
     }
 
-    /** The state after the console and the fragment were found as they should be. */
+    /**
+     * Returns the state that follows once the pool's routing and include file have been verified.
+     */
     default PoolState settled() {
         return this instanceof Turning turning ? new Serving(turning.epoch) : this;
     }
 
-    /** Whether this stimulus moves this state. */
+    /** Returns whether this state has a transition for the given stimulus. */
     default boolean answers(Stimulus stimulus) {
         return PoolTransitions.TABLE.stream()
                 .anyMatch(t -> t.from() == getClass() && t.on() == stimulus);

@@ -10,32 +10,37 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Every move between {@link PoolState}s, as data. */
+/** The state machine of {@link PoolState}, defined as a table of transitions. */
 public final class PoolTransitions {
 
-    /** What moves a pool's state. */
+    /** An input that can change a pool's state. */
     public enum Stimulus {
-        /** Nothing that this state does not know already. */
+        /** Nothing has changed that the current state does not already reflect. */
         NOTHING,
-        /** A topology above the epoch that is served, and no reason to pause. */
+        /**
+         * The topology has a higher epoch than the pool serves, and there is no reason to pause.
+         */
         EPOCH_ROSE,
-        /** A suspicion that this state does not know. */
+        /** A new suspicion of the primary has been raised. */
         SUSPECTED,
-        /** A journal above the sealed epoch is open, or the pool behind has yet to follow. */
+        /**
+         * A journal for a later epoch than the sealed one is open, or the pool behind this one has
+         * not been rerouted yet.
+         */
         RECOVERING,
-        /** No reason to pause any more, and the epoch is the one that is served. */
+        /** The reason to pause is gone, and the pool already serves the current epoch. */
         CLEARED,
-        /** The suspicion stands, its pause is used up. */
+        /** The primary is still suspected, but the pause has reached its time limit. */
         BOUND_REACHED,
-        /** Console and fragment were found as they should be. */
+        /** The pool's routing and include file have been verified to match the declaration. */
         SETTLED
     }
 
-    /** One move. */
+    /** One transition of the state machine. */
     public record Transition(
             Class<? extends PoolState> from, Stimulus on, Class<? extends PoolState> to) {}
 
-    /** All of them. */
+    /** All transitions of the state machine. */
     public static final List<Transition> TABLE =
             List.of(
                     new Transition(Waiting.class, Stimulus.EPOCH_ROSE, Turning.class),
@@ -60,7 +65,7 @@ public final class PoolTransitions {
 
     private PoolTransitions() {}
 
-    /** What the declaration means to a state. */
+    /** Returns the stimulus that a declaration represents for the given state. */
     public static Stimulus stimulus(PoolState state, PoolDeclaration declaration, Instant now) {
         Target target = declaration.target();
         if (target == null) {
@@ -137,7 +142,11 @@ public final class PoolTransitions {
         return new Paused(state.served(), reason, since, until);
     }
 
-    /** A configurator that has just started counts what the suspicion has used up before. */
+    /**
+     * Returns the time at which a pause for a suspicion expires. A configurator that has just
+     * started counts from when the suspicion was raised, so that a restart does not extend the
+     * pause.
+     */
     private static Instant end(
             PoolState state, PauseReason.Suspected suspected, Instant now, Duration bound) {
         Instant latest = now.plus(bound);

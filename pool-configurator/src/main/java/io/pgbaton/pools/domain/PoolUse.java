@@ -1,12 +1,12 @@
 package io.pgbaton.pools.domain;
 
 /**
- * A row of {@code SHOW POOLS}: one database and user.
+ * A row of PgBouncer's {@code SHOW POOLS}, for one database and user.
  *
- * @param waiting the clients that wait for a server connection
- * @param active the server connections that a client uses
- * @param spare the other server connections that have logged in
- * @param loggingIn the server connections that are still logging in
+ * @param waiting the number of clients that wait for a server connection
+ * @param active the number of server connections that a client is using
+ * @param spare the number of other server connections that have logged in
+ * @param loggingIn the number of server connections that are still logging in
  */
 public record PoolUse(String database, int waiting, int active, int spare, int loggingIn) {
     /** Returns whether clients wait, and no server connection has logged in. */

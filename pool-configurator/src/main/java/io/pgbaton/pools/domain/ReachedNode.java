@@ -3,13 +3,13 @@ package io.pgbaton.pools.domain;
 import java.util.Set;
 
 /**
- * What a new session through a pgpool reaches: the node that it writes to, in that node's own
- * words.
+ * The node that pgpool-II uses as its primary, as that node describes itself in a new session
+ * through pgpool.
  *
- * @param recovering whether it is a standby
- * @param timeline that it writes on; 0 for a standby
- * @param streaming the nodes that stream from it, by name
- * @param identified whether it meets the target's {@link Target#check}, if there is one
+ * @param recovering whether the node is a standby
+ * @param timeline the timeline on which the node writes, or 0 for a standby
+ * @param streaming the names of the nodes that stream from it
+ * @param identified whether the node passes the target's {@link Target#check}, if there is one
  */
 public record ReachedNode(
         boolean recovering, int timeline, Set<String> streaming, boolean identified) {
@@ -18,7 +18,7 @@ public record ReachedNode(
         streaming = Set.copyOf(streaming);
     }
 
-    /** In words, for events. */
+    /** Returns a description of the node, for use in events. */
     public String told() {
         return recovering
                 ? "a standby"

@@ -7,13 +7,13 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a sealed epoch wants the clients to go.
+ * The server to which a pool must route its clients in a sealed epoch.
  *
- * @param epoch the epoch that says so
- * @param node the primary's name in the spec
- * @param host a host name or an address
- * @param check how to recognize the primary at that address; null if servers are not identified, or
- *     if the address is another pool's
+ * @param epoch the sealed epoch
+ * @param node the primary's name in the cluster file
+ * @param host a host name or an IP address
+ * @param check the condition that identifies the primary at that address; null if servers are not
+ *     identified, or if the address is another pool's
  */
 public record Target(
         Epoch epoch, String node, String host, int port, @Nullable PrimaryCheck check) {
@@ -27,12 +27,12 @@ public record Target(
         return new Target(epoch, node, host, port, condition);
     }
 
-    /** The primary, reached through a pool. */
+    /** Returns the same primary, reached through the given pool. */
     Target through(ClusterSpec.Pool pool) {
         return new Target(epoch, node, pool.host(), pool.port());
     }
 
-    /** {@code host:port}. */
+    /** Returns the target's address as {@code host:port}. */
     public String endpoint() {
         return ServerAddress.endpoint(host, port);
     }

@@ -1,6 +1,6 @@
 /**
- * What a pool should look like and what has to be done about it, as values. Pure: no I/O, no
- * framework, no clock of its own.
+ * The desired state of a pool and the actions that achieve it, as values. Uses no I/O, no framework
+ * and no clock of its own.
  */
 @NullMarked
 package io.pgbaton.pools.domain;

@@ -4,21 +4,25 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.pools.domain.Target;
 
-/** The store's record of which epoch a pool was brought to; it only rises (I7). */
+/**
+ * The record in etcd of the latest epoch that was applied to a pool. The epoch never decreases
+ * (I7).
+ */
 public interface AppliedEpochs {
 
     /**
-     * The recorded epoch; {@link Epoch#NONE} when there is none.
+     * Returns the recorded epoch, or {@link Epoch#NONE} if there is none.
      *
-     * @throws StoreUnavailable when it cannot be read now
+     * @throws StoreUnavailable if etcd cannot be read
      */
     Epoch highest();
 
     /**
-     * Raises the record to a target's epoch, never lowers it.
+     * Raises the record to a target's epoch. Never lowers it.
      *
-     * @return whether this call wrote it; false when it stood there, or higher, already
-     * @throws StoreUnavailable when it is not known whether it was written
+     * @return true if this call wrote the record; false if it already had this target or a higher
+     *     epoch
+     * @throws StoreUnavailable if it is unknown whether the record was written
      */
     boolean raise(Target target);
 }

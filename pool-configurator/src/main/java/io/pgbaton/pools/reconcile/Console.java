@@ -7,51 +7,57 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A pool's admin console. Calls block, each within a deadline; used by one thread. */
+/** A PgBouncer's admin console. Calls block, each with a timeout. Used by a single thread. */
 public interface Console extends AutoCloseable {
 
-    /** The databases by name. */
+    /** Returns PgBouncer's databases, by name. */
     Map<String, DatabaseState> databases() throws ConsoleFailure;
 
-    /** The use of each pool. */
+    /** Returns the connection counts of each pool, one per database and user. */
     List<PoolUse> pools() throws ConsoleFailure;
 
     /** Closes a database's server connections as they are released; clients stay connected. */
     void reconnect(String database) throws ConsoleFailure;
 
-    /** The open connections to servers. */
+    /** Returns PgBouncer's open server connections. */
     List<ServerConnection> servers() throws ConsoleFailure;
 
     /**
-     * Lets the databases' clients queue, all at once, each on a connection of its own. A pause that
-     * still waits for running transactions is in force from its beginning.
+     * Pauses the given databases in parallel, on dedicated connections, so that their clients are
+     * queued. A pause takes effect immediately, even while it still waits for running transactions.
      *
-     * @param wait returns after this time at the latest, answered or not
+     * @param wait the maximum time to wait for PgBouncer's responses
      */
     void pause(List<String> databases, Duration wait) throws ConsoleFailure;
 
     /**
-     * Whether the newest pause of each of these was answered: their clients queue, and no
-     * transaction runs any more.
+     * Returns whether the latest pause of each given database has completed: its clients are
+     * queued, and no transaction is running.
      */
     boolean quiet(List<String> databases);
 
     /**
-     * Whether a person has paused or suspended the pool as a whole. Then no database can be paused
-     * by itself, and none needs to.
+     * Returns whether an operator has paused or suspended all of PgBouncer. Individual databases
+     * then cannot be paused, and do not need to be.
      */
     boolean heldAsAWhole() throws ConsoleFailure;
 
-    /** Has the pool read its files; whether it took them must be looked at. */
+    /**
+     * Makes PgBouncer reload its configuration files. The caller must check whether the new
+     * settings took effect.
+     */
     void reload() throws ConsoleFailure;
 
-    /** Lets a database's clients go on; a pause of it that waits still is given up. */
+    /** Resumes a database, and abandons any pause of it that is still waiting. */
     void resume(String database) throws ConsoleFailure;
 
-    /** Ends connections to servers together with the clients that use them. */
+    /** Closes the given server connections, and disconnects the clients that use them. */
     void cut(String database, List<ServerConnection> servers) throws ConsoleFailure;
 
-    /** Keeps connections open, so that the next pause finds them; returns at once. */
+    /**
+     * Keeps console connections open in the background, so that the next pause does not have to
+     * connect. Returns immediately.
+     */
     void warm(List<String> databases);
 
     @Override

@@ -2,7 +2,10 @@ package io.pgbaton.pools.reconcile;
 
 import org.jspecify.annotations.Nullable;
 
-/** A console that cannot be reached, or refuses; the message says which and why. */
+/**
+ * Thrown when a pool's admin interface is unreachable or rejects a command. The message names the
+ * pool's address and the cause.
+ */
 public final class ConsoleFailure extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -6,22 +6,22 @@ import java.io.IOException;
 /** The file that {@code pgbouncer.ini} includes. */
 public interface FragmentFile extends AutoCloseable {
 
-    /** Its text; empty when there is no file. */
+    /** Returns the file's content, or an empty string if the file does not exist. */
     String read() throws IOException;
 
     /**
-     * Puts a fragment in the file's place in one step: a reader sees the old one or the new one,
-     * also after a crash. The rename itself may be lost in a crash until {@link #harden}.
+     * Replaces the file atomically: a reader sees either the old or the new content, even after a
+     * crash. Until {@link #harden} is called, a crash may undo the replacement.
      *
-     * @return false when the file carries a higher epoch by now: it was left as it is (I7). No
-     *     other configurator can write between that look and the rename
+     * @return false if the file already has a higher epoch and was left unchanged (I7); no other
+     *     configurator can write between that check and the rename
      */
     boolean replace(Fragment fragment) throws IOException;
 
-    /** Makes the last rename survive a crash. */
+    /** Makes the last replacement durable, so that it survives a crash. */
     void harden() throws IOException;
 
-    /** Removes what a {@link #replace} that did not come about has left beside the file. */
+    /** Deletes the temporary file that an unfinished {@link #replace} may have left. */
     @Override
     void close();
 }

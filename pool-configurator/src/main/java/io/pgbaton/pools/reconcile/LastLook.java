@@ -6,7 +6,10 @@ import java.time.InstantSource;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How a pool was found last; written by its worker's thread, read by any. */
+/**
+ * The result of the latest check of a pool. Written by the pool's worker thread, and readable from
+ * any thread.
+ */
 final class LastLook {
 
     private final InstantSource clock;
@@ -18,13 +21,13 @@ final class LastLook {
         this.clock = clock;
     }
 
-    /** The pool has just answered; its databases by name, as far as it told of them. */
+    /** Records that the pool has just responded, with the databases that it reported, by name. */
     void saw(Map<String, DatabaseState> found) {
         databases = found;
         at = clock.instant();
     }
 
-    /** Whether everything was found as declared. */
+    /** Records whether the pool matched its declared state. */
     void settled(boolean asDeclared) {
         settled = asDeclared;
     }
@@ -33,7 +36,7 @@ final class LastLook {
         return databases;
     }
 
-    /** When the pool answered; null: never yet. */
+    /** Returns when the pool last responded, or null if it never has. */
     @Nullable Instant at() {
         return at;
     }

@@ -4,22 +4,23 @@ import io.pgbaton.cluster.store.StoreUnavailable;
 import java.util.Set;
 
 /**
- * The store's record of what a person has taken out of a pool: databases that they paused, or
- * standbys that they detached. No configurator puts it back, whichever of them saw it go.
+ * The record in etcd of the databases that an operator has paused in a pool, or the standbys that
+ * an operator has detached. No configurator undoes these changes, whichever of them detected the
+ * change.
  */
 public interface Maintenance {
 
     /**
-     * The names.
+     * Returns the names of the manually paused databases or detached standbys.
      *
-     * @throws StoreUnavailable when they cannot be read now
+     * @throws StoreUnavailable if etcd cannot be read
      */
     Set<String> names();
 
     /**
-     * Replaces them.
+     * Replaces the recorded names.
      *
-     * @throws StoreUnavailable when it is not known whether they were written
+     * @throws StoreUnavailable if it is unknown whether the names were written
      */
     void replace(Set<String> names);
 }

@@ -2,14 +2,15 @@ package io.pgbaton.pools.reconcile;
 
 import io.pgbaton.cluster.domain.Epoch;
 
-/** Tells a decider that waits for it that a pool's clients queue and none runs a transaction. */
+/** Notifies a waiting decider that a pool has queued its clients and has no running transaction. */
 @FunctionalInterface
 public interface PauseRecord {
 
     /**
-     * Records it for the epoch of the open journal.
+     * Records that the pool is paused for the epoch of the open journal.
      *
-     * @throws io.pgbaton.cluster.store.StoreUnavailable when it is not known whether it was written
+     * @throws io.pgbaton.cluster.store.StoreUnavailable if it is unknown whether the record was
+     *     written
      */
     void paused(Epoch epoch);
 }

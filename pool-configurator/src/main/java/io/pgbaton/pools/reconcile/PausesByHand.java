@@ -10,19 +10,22 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Databases of a PgBouncer that a person has paused ({@code PAUSE} or {@code KILL}): they stay so
- * until a person resumes them, also while the role moves.
+ * Tracks the PgBouncer databases that an operator has paused with {@code PAUSE} or {@code KILL}.
+ * They stay paused until an operator resumes them, even across a failover or switchover.
  *
- * <p>PgBouncer does not tell who paused a database. It was a person where a database was not paused
- * before, and no configurator can have had a reason: none is known here, after a time in which it
- * would have been, and none was lately. What a configurator leaves behind that was killed in a
- * pause is found by the next one when it starts, and ended.
+ * <p>PgBouncer does not report who paused a database. A pause counts as manual if the database was
+ * not paused before and no configurator can have had a reason for it: this one knows of no reason,
+ * has waited long enough to learn of one, and had none recently. A pause left behind by a killed
+ * configurator is found and ended when the next configurator starts.
  */
 final class PausesByHand {
 
     private static final Logger LOG = Logger.getLogger(PausesByHand.class);
 
-    /** Another configurator may hear of a reason this much earlier, or hold on to it longer. */
+    /**
+     * The time by which another configurator may start or end a pause earlier or later than this
+     * one.
+     */
     private static final Duration APART = Duration.ofSeconds(5);
 
     private final Maintenance maintenance;
@@ -36,17 +39,17 @@ final class PausesByHand {
         this.clock = clock;
     }
 
-    /** What is to be done about databases that are paused without a reason. */
+    /** The decision about databases that are paused for no known reason. */
     enum Verdict {
-        /** Nothing yet: the reason may be heard of. */
+        /** Do nothing yet, because the reason may still arrive from etcd. */
         DOUBTFUL,
-        /** They are let go. */
+        /** Resume the databases, because a configurator left them paused. */
         LEFT_BEHIND,
-        /** They are left as they are. */
+        /** Leave the databases paused, because an operator paused them. */
         BY_HAND
     }
 
-    /** The databases that are left paused. */
+    /** Returns the databases that an operator has paused and that must stay paused. */
     Set<String> names() throws ConsoleFailure {
         if (names == null) {
             try {
@@ -58,18 +61,18 @@ final class PausesByHand {
         return names;
     }
 
-    /** There is a reason to pause all of them. */
+    /** Records that the configurator currently has a reason to pause all databases. */
     void queueing() {
         queued = clock.instant();
         found = null;
     }
 
-    /** All is as it should be. */
+    /** Records that the pool matches its declared state. */
     void calm() {
         found = null;
     }
 
-    /** These are paused, were not before, and no reason is known. */
+    /** Decides what to do about databases that have become paused for no known reason. */
     Verdict judge(Set<String> paused) throws ConsoleFailure {
         Instant now = clock.instant();
         if (found == null) {
@@ -87,7 +90,10 @@ final class PausesByHand {
         return replace(more) ? Verdict.BY_HAND : Verdict.DOUBTFUL;
     }
 
-    /** A person has let the others go. */
+    /**
+     * Forgets the manual pause of every database that is not in {@code paused}, because an operator
+     * has resumed it.
+     */
     void stillPaused(Set<String> paused) throws ConsoleFailure {
         Set<String> left = new HashSet<>(names());
         if (left.retainAll(paused)) {

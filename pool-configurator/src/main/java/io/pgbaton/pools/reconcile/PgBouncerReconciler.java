@@ -22,8 +22,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks, plans and acts until a plan is empty. A new pause is sent before the first look: it cannot
- * be wrong, and clients may be running into a dead primary meanwhile.
+ * Reconciles a PgBouncer by checking its state, planning and acting, until no action is left. A new
+ * pause is sent before the first check, because pausing is always safe and clients may meanwhile be
+ * reaching a dead primary.
  */
 final class PgBouncerReconciler implements PoolReconciler {
 
@@ -41,11 +42,16 @@ final class PgBouncerReconciler implements PoolReconciler {
     private @Nullable PgBouncerPlan verified;
     private boolean unhardened;
 
-    /** The check that the fragment had at this process's latest reload. */
+    /**
+     * The primary check that the include file contained when this process last reloaded PgBouncer.
+     */
     private @Nullable PrimaryCheck loaded;
 
     /**
-     * @param paused called as soon as a new pause was sent, and answered if that was at once
+     * Creates a reconciler for one PgBouncer.
+     *
+     * @param paused called as soon as a new pause has been sent, after a short wait for its
+     *     response
      */
     PgBouncerReconciler(
             PoolIdentity identity,
@@ -131,8 +137,9 @@ final class PgBouncerReconciler implements PoolReconciler {
     }
 
     /**
-     * The console does not show {@code connect_query}. A configurator that wrote the fragment may
-     * have stopped before its reload.
+     * Reloads PgBouncer unless this process has already loaded the target's check. The console does
+     * not show {@code connect_query}, and a configurator that wrote the include file may have
+     * stopped before reloading.
      */
     private void loadCheck(Target target) throws ConsoleFailure {
         if (!Objects.equals(loaded, target.check())) {
@@ -193,7 +200,10 @@ final class PgBouncerReconciler implements PoolReconciler {
                         pgbouncer.addresses().apply(plan.target().host())));
     }
 
-    /** Databases are paused without a reason; null: they are let go. */
+    /**
+     * Handles databases that are paused for no known reason. Returns the outcome of the run, or
+     * null if the databases should be resumed.
+     */
     private @Nullable Outcome left(PgBouncerPlan plan, PgBouncerSnapshot look)
             throws ConsoleFailure {
         return switch (byHand.judge(paused(look))) {

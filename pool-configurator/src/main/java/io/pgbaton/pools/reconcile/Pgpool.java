@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A pgpool-II. Calls block, each within a deadline; used by one thread. */
+/** The operations on one pgpool-II. Calls block, each with a timeout. Used by a single thread. */
 public interface Pgpool {
 
-    /** What a new client's session reaches now, compared with the target. */
+    /**
+     * Opens a new client session through pgpool, and returns the node that it reaches, checked
+     * against the target.
+     */
     ReachedNode reached(Target target) throws ConsoleFailure;
 
     /**
@@ -19,39 +22,47 @@ public interface Pgpool {
      */
     Optional<Boolean> identifies(Target target);
 
-    /** Whether it says that it writes to the target, which counts where no session can be had. */
+    /**
+     * Returns whether pgpool reports the target as its primary. This is used when no session can be
+     * opened through pgpool.
+     */
     boolean writesTo(Target target) throws ConsoleFailure;
 
-    /** The nodes that stream from the target, by its own word. */
+    /** Returns the nodes that stream from the target, as the target itself reports them. */
     Set<String> standbysOf(Target target) throws ConsoleFailure;
 
     /**
-     * The cluster's nodes as it has them.
+     * Returns pgpool's backends that correspond to nodes of the cluster.
      *
-     * @throws ConsoleFailure also where it must not be led, because of how it is set
+     * @throws ConsoleFailure if the request fails, or pgpool's settings do not allow pgbaton to
+     *     manage it
      */
     List<PgpoolBackend> backends() throws ConsoleFailure;
 
     /**
-     * The nodes that a person took out, of those that it does not use.
+     * Returns the detached nodes that an operator, rather than pgpool itself, has detached.
      *
-     * @param backends what it said last
+     * @param backends the backends that pgpool last reported
      * @param well the nodes that stream from the primary
      */
     Set<String> takenOut(List<PgpoolBackend> backends, Set<String> well) throws ConsoleFailure;
 
     /**
-     * Whether it has a watchdog whose leader is another member. It passes orders on to that one,
-     * and takes over what comes of them. Asked after {@link #backends}.
+     * Returns whether this pgpool has a watchdog whose leader is another member. Such a pgpool
+     * forwards commands to the leader and adopts the result. Must be called after {@link
+     * #backends}.
      */
     boolean follows() throws ConsoleFailure;
 
-    /** Has it use a node again; returns before it does. */
+    /** Attaches a backend. Returns before the command has taken effect. */
     void attach(int backend) throws ConsoleFailure;
 
-    /** Makes it stop using a node; returns before it does. */
+    /** Detaches a backend. Returns before the command has taken effect. */
     void detach(int backend) throws ConsoleFailure;
 
-    /** Has it write to a node, and use no other; returns before it does. */
+    /**
+     * Makes a backend pgpool's primary and detaches all others. Returns before the command has
+     * taken effect.
+     */
     void lead(int backend) throws ConsoleFailure;
 }

@@ -21,24 +21,25 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leads a pgpool-II, which cannot hold its clients back.
+ * Reconciles a pgpool-II, which cannot queue its clients.
  *
  * <ol>
- *   <li>After a move of the write role it is told whom to write to, by the configurator that has
- *       the {@link PoolClaim}.
- *   <li>It is led there once a new session reaches the target ({@link PgpoolPlan#fulfilledBy}):
- *       pgpool answers an order before it carries it out. Whoever waits for it goes on then. Where
- *       no session can be had, for want of TLS or of a password, pgpool's own word counts.
- *   <li>What it was told without effect it is told ever more rarely.
- *   <li>With the next look, and each one after, it gets its live standbys back, but for those that
- *       {@link PgpoolStandbys} keeps out.
+ *   <li>After a failover or switchover, the configurator that holds the {@link PoolClaim} sends
+ *       pgpool a command that names the new primary.
+ *   <li>pgpool acknowledges a command before executing it, so it counts as rerouted only once a new
+ *       session reaches the target ({@link PgpoolPlan#fulfilledBy}). Anything that waits for this
+ *       pool continues then. If no session can be opened, for example without TLS or a password,
+ *       pgpool's own report is used.
+ *   <li>A command that has no effect is repeated at increasing intervals.
+ *   <li>From the next check on, the live standbys are reattached, except those that {@link
+ *       PgpoolStandbys} keeps detached.
  * </ol>
  *
- * <p>The leader of a watchdog carries out the orders to all members, the same one as often as it
- * comes, and ends all sessions each time. So a member that follows is left to the leader's
- * configurator, and told whom to write to only where that has had no effect in time.
+ * <p>A watchdog's leader executes the commands sent to any member, including duplicates, and closes
+ * all sessions each time. Any other member is therefore left to the leader's configurator, and gets
+ * a command only if it has not been rerouted in time.
  *
- * <p>PCP starts anew a second after each order: what fails is told when it goes on failing.
+ * <p>PCP restarts one second after each command, so a failure is reported only if it persists.
  */
 final class PgpoolReconciler implements PoolReconciler {
 
@@ -92,7 +93,8 @@ final class PgpoolReconciler implements PoolReconciler {
         PgpoolPlan plan = new PgpoolPlan(target, declaration.timeline());
         boolean told = (order != null && order.target().equals(target)) || underWay(target);
         if (served != null && !served.node().equals(target.node()) && !told) {
-            // Otherwise it would be found out by a session that may wait for a dead host.
+            // Send the command first, because a test session might wait for the old primary's dead
+            // host.
             order(plan);
         }
         try {
@@ -121,7 +123,10 @@ final class PgpoolReconciler implements PoolReconciler {
         return Outcome.REFUSED;
     }
 
-    /** Clients may be well where we are not. */
+    /**
+     * Handles a failed test session by relying on pgpool's own report, because clients may work
+     * even if the configurator cannot log in.
+     */
     private Outcome unseen(PgpoolPlan plan, String reason) {
         Target target = plan.target();
         if (underWay(target)) {
@@ -149,9 +154,10 @@ final class PgpoolReconciler implements PoolReconciler {
     }
 
     /**
-     * It writes to the target.
+     * Handles a pgpool that routes to the target, and reattaches its standbys from the second check
+     * on.
      *
-     * @param trouble what is wrong all the same; null: nothing
+     * @param trouble a problem that remains despite the correct routing, or null if there is none
      */
     private Outcome there(PgpoolPlan plan, Set<String> streaming, @Nullable String trouble) {
         Target target = plan.target();
@@ -205,7 +211,10 @@ final class PgpoolReconciler implements PoolReconciler {
                 : troubled(plan, obstacle == null ? reason : reason + "; " + obstacle);
     }
 
-    /** Whether it was told, or its leader will be, and it may still be at it. */
+    /**
+     * Returns whether a command for the target may still take effect, either this configurator's
+     * own or one expected from the configurator of the watchdog's leader.
+     */
     private boolean underWay(Target target) {
         if (left != null
                 && left.target().equals(target)
@@ -217,7 +226,10 @@ final class PgpoolReconciler implements PoolReconciler {
                 && order.underWay(target, clock.instant());
     }
 
-    /** Tells it, unless another configurator does; answers with what kept it from that. */
+    /**
+     * Sends the next command that routes pgpool to the target, unless another configurator is
+     * responsible. Returns the problem that prevented the command, or null if there was none.
+     */
     private @Nullable String order(PgpoolPlan plan) {
         Target target = plan.target();
         try {
@@ -246,7 +258,10 @@ final class PgpoolReconciler implements PoolReconciler {
         }
     }
 
-    /** An order takes all others out; who was out before, and by whom, cannot be told after it. */
+    /**
+     * Records which standbys an operator has detached. This must precede a command that changes the
+     * primary, which detaches all standbys and makes a manual detach unrecognizable.
+     */
     private void note(List<PgpoolBackend> backends, Target target) {
         try {
             standbys.returning(backends, target.node());
@@ -264,7 +279,10 @@ final class PgpoolReconciler implements PoolReconciler {
         }
     }
 
-    /** Clients that reach the target are served, whatever else is wrong. */
+    /**
+     * Reports a problem once it has persisted. Clients that reach the target are still served,
+     * whatever else is wrong.
+     */
     private Outcome troubled(PgpoolPlan plan, String reason) {
         Instant now = clock.instant();
         if (troubledSince == null) {
@@ -287,6 +305,9 @@ final class PgpoolReconciler implements PoolReconciler {
         return databases;
     }
 
-    /** The time that the configurator of the watchdog's leader has for a target. */
+    /**
+     * The deadline until which routing to a target is left to the configurator of the watchdog's
+     * leader.
+     */
     private record LeftToLeader(Target target, Instant until) {}
 }

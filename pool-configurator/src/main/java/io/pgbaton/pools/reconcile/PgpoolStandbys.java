@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which standbys a pgpool may be given back. One that a person took out stays out until a person
- * attaches it; one that pgpool itself gives up is tried ever more rarely ({@link Comebacks}).
+ * Decides which standbys may be reattached to a pgpool-II. A standby that an operator detached
+ * stays detached until an operator attaches it. One that pgpool itself detaches is retried at
+ * increasing intervals ({@link Comebacks}).
  *
- * <p>pgpool can tell a person's doing from its own only until it is told another primary. So it is
- * asked as soon as a node is missing, before each such order, and before a node is given back.
+ * <p>A manual detach can be distinguished from an automatic one only until pgpool is given another
+ * primary. pgpool is therefore queried as soon as a node is detached, before each change of the
+ * primary, and before a node is reattached.
  */
 final class PgpoolStandbys {
 
@@ -33,11 +35,12 @@ final class PgpoolStandbys {
     }
 
     /**
-     * The nodes that may be given back now.
+     * Returns the standbys that may be reattached now.
      *
-     * @param primary is led to whatever was done to it
-     * @param well those that stream from it
-     * @throws io.pgbaton.cluster.store.StoreUnavailable when it is not known what is to stay out
+     * @param primary the primary, which is always attached, even if an operator detached it
+     * @param well the nodes that stream from the primary
+     * @throws io.pgbaton.cluster.store.StoreUnavailable if it is unknown which standbys must stay
+     *     detached
      */
     Set<String> returning(List<PgpoolBackend> backends, String primary, Set<String> well)
             throws ConsoleFailure {
@@ -46,8 +49,8 @@ final class PgpoolStandbys {
     }
 
     /**
-     * The nodes that may be given back now, by who was last known to stream; asked before an order
-     * that takes out all standbys.
+     * Returns the standbys that may be reattached now, based on the last known set of streaming
+     * nodes. Also called before a command that detaches all standbys.
      */
     Set<String> returning(List<PgpoolBackend> backends, String primary) throws ConsoleFailure {
         Set<String> used =
@@ -75,12 +78,15 @@ final class PgpoolStandbys {
         return due;
     }
 
-    /** This one was given back. */
+    /** Records an attempt to reattach a node. */
     void returned(String node) {
         comebacks = comebacks.tried(node, clock.instant());
     }
 
-    /** What a person took out, noted for all configurators. */
+    /**
+     * Returns the standbys that an operator has detached, and records them in etcd for all
+     * configurators.
+     */
     private Set<String> kept(List<PgpoolBackend> backends, Set<String> out, Set<String> due)
             throws ConsoleFailure {
         Set<String> before = maintenance.names();

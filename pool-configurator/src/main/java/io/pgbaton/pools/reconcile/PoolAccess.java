@@ -3,13 +3,17 @@ package io.pgbaton.pools.reconcile;
 import java.util.Set;
 import java.util.function.Function;
 
-/** What a worker reaches its pool through; its type says which {@link PoolReconciler} leads it. */
+/**
+ * The adapters through which a worker accesses its pool. The subtype determines which {@link
+ * PoolReconciler} manages the pool.
+ */
 public sealed interface PoolAccess {
 
     /**
-     * A PgBouncer.
+     * The adapters for a PgBouncer.
      *
-     * @param addresses the numeric addresses of a host; empty when it does not resolve
+     * @param addresses returns the numeric addresses of a host, or an empty set if the name does
+     *     not resolve
      */
     record OfPgBouncer(
             Console console,
@@ -18,7 +22,7 @@ public sealed interface PoolAccess {
             Maintenance maintenance)
             implements PoolAccess {}
 
-    /** A pgpool-II. */
+    /** The adapters for a pgpool-II. */
     record OfPgpool(Pgpool pgpool, PoolClaim claim, Maintenance maintenance)
             implements PoolAccess {}
 }

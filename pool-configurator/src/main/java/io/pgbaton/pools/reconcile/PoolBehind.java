@@ -3,13 +3,13 @@ package io.pgbaton.pools.reconcile;
 import io.pgbaton.cluster.domain.Epoch;
 import java.util.function.Consumer;
 
-/** The pool that another one leads through. */
+/** The pool through which another pool routes, such as a pgpool-II behind a PgBouncer. */
 public interface PoolBehind extends AutoCloseable {
 
     /**
-     * Tells the epoch that it was led to, now and whenever that rises.
+     * Reports the epoch that has been applied to this pool, now and whenever it increases.
      *
-     * @param led must not block; called by any thread
+     * @param led receives the epoch on any thread; must not block
      */
     void follow(Consumer<Epoch> led);
 

@@ -3,12 +3,15 @@ package io.pgbaton.pools.reconcile;
 import io.pgbaton.cluster.domain.Epoch;
 
 /**
- * Which of several configurators gives a pool its orders: one that is given twice would end the
- * sessions of clients that have just gone on.
+ * Selects the one configurator that may send commands to a pool. A duplicate command would close
+ * the sessions of clients that have just reconnected.
  */
 @FunctionalInterface
 public interface PoolClaim {
 
-    /** Whether it is this one, for this epoch; no other one then, for some seconds. */
+    /**
+     * Tries to claim the pool for an epoch, and returns whether this configurator holds the claim.
+     * If it does, no other configurator gets it for several seconds.
+     */
     boolean mine(Epoch epoch);
 }

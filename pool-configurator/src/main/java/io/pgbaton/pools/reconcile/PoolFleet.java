@@ -18,8 +18,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One worker for each pool of each cluster that the store declares; a pool that is declared anew
- * gets a new one. A cluster's views come one at a time; clusters do not wait for one another.
+ * Runs one worker for each pool of each cluster declared in etcd, and replaces the worker if the
+ * pool's definition changes. The views of one cluster must arrive one at a time, but clusters do
+ * not wait for one another.
  */
 public final class PoolFleet implements AutoCloseable {
 
@@ -30,15 +31,17 @@ public final class PoolFleet implements AutoCloseable {
     private final Map<String, Map<String, PoolWorker>> workers = new ConcurrentHashMap<>();
 
     /**
-     * @param own whether a pool of this name is to be led here
-     * @param factory makes a worker, not started yet
+     * Creates a fleet without workers.
+     *
+     * @param own whether this configurator manages the pool with the given name
+     * @param factory creates a worker without starting it
      */
     public PoolFleet(Predicate<String> own, Function<PoolIdentity, PoolWorker> factory) {
         this.own = own;
         this.factory = factory;
     }
 
-    /** A cluster's newest view. */
+    /** Starts, updates and stops workers to match a cluster's latest view. */
     public void accept(ClusterView view) {
         Map<String, PoolIdentity> declared = declared(view.spec());
         Map<String, PoolWorker> before = workers.getOrDefault(view.name(), Map.of());
@@ -78,7 +81,7 @@ public final class PoolFleet implements AutoCloseable {
         return declared;
     }
 
-    /** All pools as they were seen last, by cluster and name. */
+    /** Returns the most recently observed status of every pool, sorted by cluster and pool name. */
     public List<PoolStatus> statuses() {
         return workers.values().stream()
                 .flatMap(pools -> pools.values().stream())

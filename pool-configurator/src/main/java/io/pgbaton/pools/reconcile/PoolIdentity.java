@@ -5,10 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool as the spec has it, with its cluster; a worker is made anew when this changes.
+ * A pool's definition in the cluster file, together with its cluster. The pool's worker is
+ * recreated when this value changes.
  *
- * @param nodes those that a pgpool has before it; empty with PgBouncer, which is told one at a time
- * @param reader who asks them through a pgpool; null with PgBouncer
+ * @param nodes the nodes behind a pgpool; empty for PgBouncer, which is configured with one node at
+ *     a time
+ * @param reader the role that queries the nodes through a pgpool; null for PgBouncer
  */
 public record PoolIdentity(
         String cluster,
@@ -20,12 +22,12 @@ public record PoolIdentity(
         nodes = List.copyOf(nodes);
     }
 
-    /** Of a PgBouncer. */
+    /** Creates the identity of a PgBouncer. */
     public PoolIdentity(String cluster, ClusterSpec.Pool spec) {
         this(cluster, spec, List.of(), null);
     }
 
-    /** Of a pool in the spec of its cluster. */
+    /** Returns the identity of a pool that is defined in the given cluster file. */
     static PoolIdentity of(ClusterSpec cluster, ClusterSpec.Pool pool) {
         return switch (pool.type()) {
             case PGBOUNCER -> new PoolIdentity(cluster.name(), pool);

@@ -2,21 +2,23 @@ package io.pgbaton.pools.reconcile;
 
 import java.time.Duration;
 
-/** Counts and times what is done to one pool. */
+/** Records the metrics of one pool. */
 public interface PoolMeter {
 
-    /** Nothing is counted. */
+    /** A meter that records nothing. */
     PoolMeter NONE = new PoolMeter() {};
 
-    /** From the topology event to clients being let in at the new primary. */
+    /**
+     * Records the time from receiving a new topology until clients are routed to the new primary.
+     */
     default void applied(Duration took) {}
 
-    /** From the suspicion to all databases queueing. */
+    /** Records the time from a suspicion until all databases are paused. */
     default void paused(Duration took) {}
 
-    /** A try failed. */
+    /** Counts a failed attempt to reconcile the pool. */
     default void failed() {}
 
-    /** The pool was found other than declared. */
+    /** Counts a check that found the pool different from its declared state. */
     default void drifted() {}
 }

@@ -6,11 +6,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a worker reaches the world through.
+ * The external dependencies of a {@link PoolWorker}.
  *
- * @param behind the pool that this one leads through; null: it leads to the nodes themselves
- * @param events must not block
- * @param clock must not jump
+ * @param behind the pool through which this pool routes, or null if it routes directly to the nodes
+ * @param events receives the pool's events; must not block
+ * @param clock a clock that never jumps
  */
 public record PoolPorts(
         PoolAccess access,

@@ -6,30 +6,34 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Brings one pool to what is declared, in the way of its software, and notes in a {@link LastLook}
- * what it finds. Software that cannot hold its clients back needs {@link #run} alone. Used by its
- * worker's thread.
+ * Brings one pool to its declared state, in a way specific to the pooler, and records what it
+ * observes in a {@link LastLook}. A pooler that cannot queue its clients needs to implement only
+ * {@link #run}. Used by the pool's worker thread.
  */
 interface PoolReconciler extends AutoCloseable {
 
-    /** How a run ended. */
+    /** The result of one reconciliation run. */
     enum Outcome {
-        /** Everything was found as it should be. */
+        /** The pool matches its declared state. */
         SETTLED,
-        /** The declaration changed meanwhile. */
+        /** The declaration changed during the run, so the next run should start immediately. */
         OVERTAKEN,
-        /** It was told, and is on its way. */
+        /** A command has been sent, but has not taken effect yet. */
         UNDERWAY,
-        /** Another configurator may have heard first, or is at it. */
+        /**
+         * The state is unclear, because another configurator may have seen a change first or may be
+         * applying one.
+         */
         DOUBTED,
-        /** Nothing may be done. */
+        /** The pool must not be changed. */
         REFUSED
     }
 
     /**
-     * The one for a pool's software.
+     * Returns the reconciler for a pool's type.
      *
-     * @param paused called as soon as a new pause was sent, and answered if that was at once
+     * @param paused called as soon as a new pause has been sent, after a short wait for its
+     *     response
      */
     static PoolReconciler of(
             PoolIdentity identity,
@@ -47,12 +51,12 @@ interface PoolReconciler extends AutoCloseable {
     }
 
     /**
-     * Looks, and does what is left to do.
+     * Checks the pool, and performs the actions that are still needed.
      *
-     * @param queue whether clients are to queue
-     * @param newPause clients were not queueing until now
-     * @param seen the highest epoch seen
-     * @param overtaken whether the declaration is another one by now
+     * @param queue whether clients must be queued
+     * @param newPause whether clients must be queued now and were not before
+     * @param seen the highest epoch seen so far
+     * @param overtaken returns whether the declaration has changed since the run began
      */
     Outcome run(
             PoolDeclaration declaration,
@@ -62,15 +66,15 @@ interface PoolReconciler extends AutoCloseable {
             BooleanSupplier overtaken)
             throws ConsoleFailure, IOException;
 
-    /** Whether the clients queue and none runs a transaction any more. */
+    /** Returns whether the pool's clients are queued and no transaction is running. */
     default boolean quiet() {
         return false;
     }
 
-    /** Keeps ready what the next run needs; returns at once. */
+    /** Keeps the connections that the next run needs open. Returns immediately. */
     default void keepReady() {}
 
-    /** Lets clients go that were held back. */
+    /** Resumes the clients that the configurator has paused. */
     default void letGo() {}
 
     @Override

@@ -17,14 +17,17 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports on a pool: events, the log, the store's record. All of it after the fact and on a thread
- * of its own, so that nothing here delays a pool.
+ * Reports what happens to a pool in events, in the log and in its etcd record. Reporting runs
+ * afterwards on a separate thread, so that it never delays the pool.
  */
 final class PoolReporter implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(PoolReporter.class);
 
-    /** The store gives up an attempt by itself; a switchover does not wait for long. */
+    /**
+     * The number of attempts to record a completed pause. Each attempt has the etcd client's own
+     * timeout, and a switchover does not wait long.
+     */
     private static final int QUIET_ATTEMPTS = 3;
 
     private final PoolIdentity identity;
@@ -42,12 +45,12 @@ final class PoolReporter implements AutoCloseable {
         this.ports = ports;
     }
 
-    /** Why the last try failed; null when it did not. */
+    /** Returns the reason why the last attempt failed, or null if it succeeded. */
     @Nullable String failure() {
         return failure;
     }
 
-    /** The record that was found at the start. */
+    /** Sets the applied epoch that was found in etcd at startup. */
     void recorded(Epoch epoch) {
         recorded = epoch;
         announced = epoch;
@@ -71,7 +74,10 @@ final class PoolReporter implements AutoCloseable {
                 });
     }
 
-    /** No transaction runs any more, which a decider waits for; told until the store has it. */
+    /**
+     * Records in etcd that no transaction is running, which the decider of a switchover waits for.
+     * The write is attempted up to three times.
+     */
     void quiet(Epoch epoch) {
         Thread.ofVirtual().name("pool-quiet").start(() -> recordQuiet(epoch));
     }
@@ -104,8 +110,9 @@ final class PoolReporter implements AutoCloseable {
     }
 
     /**
-     * The pool serves this target. Told by the configurator that records it first, or by each when
-     * the store is away; recorded again until that went well.
+     * Reports that the pool serves a target. The event is published by the configurator that
+     * records the target in etcd first, or by every configurator if etcd is unreachable. Later
+     * calls retry the record until it is written.
      */
     void applied(Target target, Duration took) {
         boolean known = target.epoch().compareTo(recorded) < 0 || target.equals(recordedTarget);
@@ -170,7 +177,10 @@ final class PoolReporter implements AutoCloseable {
                 });
     }
 
-    /** Told once, until it went well or the reason is another. */
+    /**
+     * Reports a failure. The same reason is reported only once, until the pool recovers or the
+     * reason changes.
+     */
     void failed(Epoch epoch, String reason) {
         ports.meter().failed();
         if (reason.equals(failure)) {
@@ -192,12 +202,12 @@ final class PoolReporter implements AutoCloseable {
                 });
     }
 
-    /** The last look found nothing to do. */
+    /** Clears the failure, because the last check found nothing to do. */
     void well() {
         failure = null;
     }
 
-    /** Runs something that may take its time. */
+    /** Runs a slow action on the reporting thread. */
     void later(Runnable action) {
         afterwards.execute(action);
     }

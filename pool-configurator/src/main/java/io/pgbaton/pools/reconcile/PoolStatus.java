@@ -7,17 +7,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool as it was seen last, for {@code GET /pools}.
+ * The most recently observed status of a pool, as returned by {@code GET /pools}.
  *
- * @param state waiting, turning, serving, paused or outlasted
- * @param epoch the epoch declared
- * @param target {@code host:port} declared
- * @param servedEpoch the newest epoch that was verified; 0: none yet
- * @param settled whether the last look found everything as declared
- * @param databases what the console said
- * @param reason why clients queue
- * @param failure why the last try failed
- * @param lookedAt when the console answered last
+ * @param state one of waiting, turning, serving, paused and outlasted
+ * @param epoch the declared epoch
+ * @param target the declared target, as {@code host:port}
+ * @param servedEpoch the latest epoch that the pool was verified to serve, or 0 if there is none
+ *     yet
+ * @param settled whether the last check found the pool in its declared state
+ * @param databases the databases that the admin console reported
+ * @param reason the reason why clients are queued
+ * @param failure the reason why the last attempt failed
+ * @param lookedAt the time at which the admin console last responded
  */
 public record PoolStatus(
         String cluster,
@@ -33,7 +34,7 @@ public record PoolStatus(
         @Nullable String failure,
         @Nullable Instant lookedAt) {
 
-    /** One database of it. */
+    /** The status of one of the pool's databases. */
     public record Database(String target, boolean paused) {}
 
     static Map<String, Database> of(Map<String, DatabaseState> databases) {

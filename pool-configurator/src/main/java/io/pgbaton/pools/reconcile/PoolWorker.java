@@ -17,33 +17,36 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one pool as declared, on a virtual thread of its own.
+ * Keeps one pool in its declared state, on its own virtual thread.
  *
  * <ol>
- *   <li>It wakes when the declaration changes, when the console is lost, each second, and when a
- *       pause has reached its bound.
- *   <li>The declaration moves the {@link PoolState}: what is wanted of the pool, and why.
- *   <li>A {@link PoolReconciler} looks, plans and acts until nothing is left to do; a declaration
- *       that changes meanwhile begins that anew.
- *   <li>Events, log and the store's record follow afterwards, on another thread.
- *   <li>What fails is told once and tried again, an unreachable console after 100 ms.
+ *   <li>The worker wakes up when the declaration changes, when the console connection is lost,
+ *       every second, and when a pause reaches its time limit.
+ *   <li>The declaration drives the {@link PoolState}, which says what the pool should do and why.
+ *   <li>A {@link PoolReconciler} checks, plans and acts until nothing is left to do. It starts over
+ *       if the declaration changes meanwhile.
+ *   <li>Events, log messages and the record in etcd are written afterwards, on another thread.
+ *   <li>A failure is reported once and retried; an unreachable console is retried after 100 ms.
  * </ol>
  *
- * <p>It keeps: an epoch is never lowered (I7), and whatever fails leaves the pool either as it was
- * or with its clients queueing, never leading to an older primary (I8).
+ * <p>The worker never lowers the pool's epoch (I7). After any failure the pool is either unchanged
+ * or queues its clients, and is never routed to an older primary (I8).
  */
 public final class PoolWorker implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(PoolWorker.class);
     private static final Duration RETRY = Duration.ofMillis(100);
 
-    /** What another configurator has heard of is heard here, too, long before. */
+    /**
+     * The delay before rechecking a change that another configurator may have made. By then this
+     * configurator will long have received the same update from etcd.
+     */
     private static final Duration DOUBT = Duration.ofMillis(300);
 
-    /** Between two looks at a pause that a switchover waits for. */
+    /** The polling interval while a switchover waits for the pool's transactions to finish. */
     private static final Duration UNTIL_QUIET = Duration.ofMillis(5);
 
-    /** Between two looks at a pool that was told whom to lead to. */
+    /** The polling interval while a command to reroute the pool has not taken effect yet. */
     private static final Duration UNTIL_THERE = Duration.ofMillis(20);
 
     private final PoolIdentity identity;
@@ -65,8 +68,10 @@ public final class PoolWorker implements AutoCloseable {
     private Epoch quietTold = Epoch.NONE;
 
     /**
-     * @param bound how long a suspicion alone may hold clients back
-     * @param interval between two looks when nothing happens
+     * Creates a worker without starting it.
+     *
+     * @param bound how long clients may be paused while the primary is only suspected
+     * @param interval the time between checks while nothing changes
      */
     public PoolWorker(PoolIdentity identity, PoolPorts ports, Duration bound, Duration interval) {
         this.identity = identity;
@@ -87,8 +92,8 @@ public final class PoolWorker implements AutoCloseable {
     }
 
     /**
-     * What the store declares now; returns at once. A journal that goes on to its next phase
-     * declares nothing new, and the pool is left alone.
+     * Sets the state that etcd currently declares for the pool, and returns immediately. A journal
+     * that advances to its next phase does not change the declaration, so the pool is not touched.
      */
     public void declare(PoolDeclaration now) {
         declared = now;
@@ -108,7 +113,7 @@ public final class PoolWorker implements AutoCloseable {
         }
     }
 
-    /** Has it look at once. */
+    /** Makes the worker check the pool immediately. */
     public void wake() {
         wake.release();
     }
@@ -121,7 +126,7 @@ public final class PoolWorker implements AutoCloseable {
         return state;
     }
 
-    /** The pool as it was seen last. */
+    /** Returns the most recently observed status of the pool. */
     public PoolStatus status() {
         PoolState current = state;
         Target target = effective.target();
@@ -140,7 +145,10 @@ public final class PoolWorker implements AutoCloseable {
                 last.at());
     }
 
-    /** Ends it; clients that only a suspicion holds back are let go, since nobody else might. */
+    /**
+     * Stops the worker. Clients that are paused only because of a suspicion are resumed, since
+     * there may be no other configurator to do it.
+     */
     @Override
     public void close() {
         closed = true;
@@ -182,7 +190,8 @@ public final class PoolWorker implements AutoCloseable {
             return target == null ? interval : RETRY;
         }
         if (now.pauseReason() != null && !identity.spec().type().queues()) {
-            // Whom it leads to is about to change, and its clients cannot be held back.
+            // The primary is about to change and this pool cannot queue its clients, so wait for
+            // the new target.
             return interval;
         }
         Instant began = ports.clock().instant();
@@ -235,7 +244,10 @@ public final class PoolWorker implements AutoCloseable {
         return untilNextLook(now);
     }
 
-    /** Tells a decider that waits for it; false: there is one, and it waits for a transaction. */
+    /**
+     * Notifies the decider of a switchover once no transaction is running. Returns false if a
+     * switchover is still waiting for a transaction.
+     */
     private boolean tellQuiet() {
         if (!(state instanceof Paused paused)
                 || !(paused.reason()
@@ -266,7 +278,10 @@ public final class PoolWorker implements AutoCloseable {
         return interval;
     }
 
-    /** Whether the store's record of this pool was read; it cannot be acted before (I7). */
+    /**
+     * Reads the pool's applied epoch from etcd if necessary, and returns whether it is known. The
+     * pool must not be changed before that (I7).
+     */
     private boolean known() {
         if (seen == null) {
             try {

@@ -21,7 +21,10 @@ import java.util.Set;
  * closes server connections only when they are released.
  */
 final class WelcomeReset {
-    /** Some 30 attempts with the recommended {@code server_login_retry}. */
+    /**
+     * How long clients must wait without a server connection before a reset is needed: about 30
+     * login attempts with the recommended {@code server_login_retry}.
+     */
     private static final Duration STARVED = Duration.ofSeconds(3);
 
     private final InstantSource clock;
@@ -42,7 +45,8 @@ final class WelcomeReset {
             if (own.stream().anyMatch(PoolUse::starved)) {
                 Instant now = clock.instant();
                 Instant since = starvedSince.computeIfAbsent(database, _ -> now);
-                // Logins may have failed for any time before this configurator started.
+                // Logins may have been failing for any length of time before this configurator
+                // started.
                 if (first || !now.isBefore(since.plus(STARVED))) {
                     pending.add(database);
                 }
@@ -60,13 +64,19 @@ final class WelcomeReset {
         return due;
     }
 
-    /** {@code RECONNECT} aborts a server login in progress, which can fail a client's statement. */
+    /**
+     * Returns whether a server connection exists and none is logging in. {@code RECONNECT} aborts a
+     * server login in progress, which can fail a client's statement.
+     */
     private static boolean settled(List<PoolUse> pools) {
         return pools.stream().anyMatch(PoolUse::connected)
                 && pools.stream().allMatch(pool -> pool.loggingIn() == 0);
     }
 
-    /** After failed logins that no configurator saw, no JDBC client gets through. */
+    /**
+     * Returns whether server connections exist but no client uses one. That may be because failed
+     * logins, which no configurator saw, now lock out all JDBC clients.
+     */
     private static boolean unused(List<PoolUse> pools) {
         return pools.stream().anyMatch(PoolUse::connected)
                 && pools.stream().allMatch(pool -> pool.active() == 0);

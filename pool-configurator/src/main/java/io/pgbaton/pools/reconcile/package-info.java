@@ -1,4 +1,7 @@
-/** The loop that brings each pool to what is declared, over ports to its console and its file. */
+/**
+ * The reconciliation loop that brings each pool to its declared state, through interfaces to the
+ * pool's admin console and include file.
+ */
 @NullMarked
 package io.pgbaton.pools.reconcile;
 

@@ -128,7 +128,7 @@ class PgBouncerPlanProperties {
         return Combinators.combine(fragments, hosts, hosts, bits, bits, servers).as(Pool::new);
     }
 
-    /** PgBouncer, as far as a plan can tell. */
+    /** A model of PgBouncer, limited to what a plan can observe. */
     static final class Pool {
         private final Map<String, String> loaded = new HashMap<>();
         private final Map<String, Boolean> paused = new HashMap<>();

@@ -10,13 +10,18 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** Whatever a pgpool does, it is not given the same order without end. */
+/**
+ * Tests that a pgpool is not sent the same command at a constant rate forever, however it behaves.
+ */
 class PgpoolPatienceProperties {
 
     private static final Instant START = Instant.parse("2026-12-22T10:00:00Z");
     private static final Duration DAY = Duration.ofDays(1);
 
-    /** A configurator looks each second; pgpool gives the node up again after some seconds. */
+    /**
+     * The configurator checks every second, and pgpool detaches the node again some seconds after
+     * each attempt.
+     */
     @Property(tries = 6)
     void shouldTryANodeEverMoreRarelyThatDoesNotStay(
             @ForAll @IntRange(min = 2, max = 600) int stays, @ForAll boolean byOther) {
@@ -38,7 +43,7 @@ class PgpoolPatienceProperties {
             }
         }
 
-        // Then: after half a minute, one, two, up to an hour
+        // Then: attempts follow after 30 s, one minute, two minutes, and so on up to an hour
         assertThat(tries).isBetween(24, 32);
     }
 
@@ -75,7 +80,7 @@ class PgpoolPatienceProperties {
             order = next == null ? order : next;
         }
 
-        // Then: after 3 s, 6 s, up to 48 s
+        // Then: the command is repeated after 3 s, 6 s, and so on up to 48 s
         assertThat(order.times()).isBetween(70, 80);
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PgpoolPlanTest {
 
-    /** pg2 was sealed as the primary on timeline 7. */
+    /** The plan after pg2 was sealed as the primary on timeline 7. */
     private static final PgpoolPlan PLAN =
             new PgpoolPlan(new Target(new Epoch(4), "pg2", "pg2.example", 5432), 7);
 
@@ -32,7 +32,7 @@ class PgpoolPlanTest {
         assertThat(action).isEqualTo(new PgpoolAction.Lead(2));
     }
 
-    /** pgpool drops an order to lead to a node that it does not use. */
+    /** pgpool ignores a command that makes a detached backend the primary. */
     @Test
     void shouldAttachANodeBeforeLeadingToIt() {
         // When

@@ -25,7 +25,7 @@ class PoolDeclarationTest {
         assertThat(declaration.pauseReason()).isNull();
     }
 
-    /** Clients go on while a switchover writes what it will take from the nodes. */
+    /** Clients keep working while a switchover is still in its preparation phase. */
     @Test
     void shouldNotHaveClientsWaitForASwitchoverThatPrepares() {
         // When

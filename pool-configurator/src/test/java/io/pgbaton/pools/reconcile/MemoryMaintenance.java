@@ -2,7 +2,7 @@ package io.pgbaton.pools.reconcile;
 
 import java.util.Set;
 
-/** The record of what a person took out, in memory. */
+/** An in-memory record of the databases or standbys that an operator has paused or detached. */
 final class MemoryMaintenance implements Maintenance {
 
     private volatile Set<String> names = Set.of();

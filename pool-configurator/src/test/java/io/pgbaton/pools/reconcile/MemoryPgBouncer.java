@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * A PgBouncer in memory with its fragment, shared by any number of consoles: what is paused where,
- * what the files say, and whether a client ever was let through to a host that was retired.
+ * An in-memory PgBouncer with its include file, shared by any number of consoles. It tracks the
+ * paused databases, the file's content, and a log that shows whether clients were ever resumed on a
+ * former primary.
  */
 final class MemoryPgBouncer {
 
@@ -52,17 +53,17 @@ final class MemoryPgBouncer {
         diskFull = is;
     }
 
-    /** A client runs a transaction, or has ended it. */
+    /** Sets whether a client is running a transaction. */
     synchronized void inTransaction(boolean is) {
         inTransaction = is;
     }
 
-    /** Takes no more of what it reads. */
+    /** Sets whether a reload ignores the include file. */
     synchronized void deaf(boolean is) {
         deaf = is;
     }
 
-    /** Comes up unpaused, with what stands on disk. */
+    /** Simulates a restart: PgBouncer comes up unpaused, with the configuration on disk. */
     synchronized void restart() {
         paused.clear();
         servers.clear();

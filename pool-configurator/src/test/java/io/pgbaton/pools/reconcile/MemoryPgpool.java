@@ -12,9 +12,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pgpool in memory before the nodes pg1 to pg3, which are its backends 1 to 3. It does with
- * orders what pgpool-II 4.6 does: it drops one to lead to a node that it does not use, refuses one
- * to lead where it leads already, and looks for the primary whenever a node is attached.
+ * An in-memory pgpool in front of the nodes pg1 to pg3, which are its backends 1 to 3. It handles
+ * commands as pgpool-II 4.6 does: it ignores a command to make a detached backend the primary,
+ * rejects one that names the current primary, and searches for the primary whenever a backend is
+ * attached.
  */
 final class MemoryPgpool implements Pgpool {
 
@@ -34,7 +35,7 @@ final class MemoryPgpool implements Pgpool {
     private boolean follows;
     private boolean foreign;
 
-    /** Another node is promoted; pgpool does not notice. */
+    /** Promotes another node without pgpool noticing. */
     synchronized void promote(int node) {
         primary = node;
         timeline++;
@@ -44,14 +45,17 @@ final class MemoryPgpool implements Pgpool {
         dead.add(node);
     }
 
-    /** How it was found: as a person, its watchdog or an old pgpool_status left it. */
+    /**
+     * Sets the attached backends and the primary, as an operator, the watchdog or a stale
+     * pgpool_status file might have left them.
+     */
     synchronized void found(Set<Integer> uses, @Nullable Integer leading) {
         used.clear();
         used.addAll(uses);
         leadsTo = leading;
     }
 
-    /** Another server answers at the primary's address. */
+    /** Sets whether an unidentified server answers at the primary's address. */
     synchronized void foreign(boolean is) {
         foreign = is;
     }
@@ -61,35 +65,38 @@ final class MemoryPgpool implements Pgpool {
         return dead.contains(primary) ? Optional.empty() : Optional.of(!foreign);
     }
 
-    /** {@code pcp_detach_node}. */
+    /** Detaches a backend, as {@code pcp_detach_node} does. */
     @Override
     public synchronized void detach(int node) {
         used.remove(node);
         byPerson.add(node);
     }
 
-    /** Its checks of a node fail from now on. */
+    /** Makes pgpool's health checks of a node fail from now on. */
     synchronized void reject(int node) {
         rejected.add(node);
         used.remove(node);
     }
 
-    /** PCP refuses everybody. */
+    /** Sets whether PCP rejects all logins. */
     synchronized void deaf(boolean is) {
         deaf = is;
     }
 
-    /** Nobody of ours gets a session, as where it lacks TLS; its clients do. */
+    /**
+     * Sets whether pgbaton's own sessions are rejected while clients' sessions work, as when pgpool
+     * lacks TLS.
+     */
     synchronized void closed(boolean is) {
         closed = is;
     }
 
-    /** Our sessions reach a standby, whomever it writes to. */
+    /** Sets whether pgbaton's own sessions reach a standby, whichever node is pgpool's primary. */
     synchronized void balanced(boolean is) {
         balanced = is;
     }
 
-    /** Another member leads its watchdog. */
+    /** Sets whether another member is the leader of this pgpool's watchdog. */
     synchronized void follows(boolean does) {
         follows = does;
     }
@@ -112,7 +119,10 @@ final class MemoryPgpool implements Pgpool {
         return written() == primary;
     }
 
-    /** Without a primary it writes to the first node that it uses. */
+    /**
+     * Returns the backend that receives writes. Without a primary, that is the first attached
+     * backend.
+     */
     private int written() {
         return leadsTo != null && used.contains(leadsTo)
                 ? leadsTo
@@ -171,7 +181,10 @@ final class MemoryPgpool implements Pgpool {
         }
     }
 
-    /** From then on it cannot tell who took the others out. */
+    /**
+     * Makes a backend the primary. Afterwards, manually detached backends can no longer be
+     * recognized.
+     */
     @Override
     public synchronized void lead(int backend) throws ConsoleFailure {
         orders.add("lead " + backend);

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A person pauses a database, and a configurator looks each 300 ms. */
+/**
+ * Tests how a database that an operator has paused is handled by a configurator that checks every
+ * 300 ms.
+ */
 class PausesByHandTest {
 
     private static final Duration LOOK = Duration.ofMillis(300);
@@ -64,7 +67,7 @@ class PausesByHandTest {
         assertThat(fixture.pgbouncer.paused()).isEmpty();
     }
 
-    /** It may hold on to a reason for a little longer, and be killed then. */
+    /** Another configurator may keep its pause a little longer, and be killed before it resumes. */
     @Test
     void shouldResumeWhatAnotherConfiguratorLeavesBehindAfterAPause() throws Exception {
         // Given

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Leads a pgpool, which holds nobody back. */
+/** Tests the rerouting of a pgpool, which cannot queue its clients. */
 class PgpoolReconcilerTest {
 
     @AutoClose private final PoolFixture fixture = new PoolFixture();
@@ -85,7 +85,7 @@ class PgpoolReconcilerTest {
         assertThat(fixture.told(PoolPaused.class)).isEmpty();
     }
 
-    /** An order that is given twice ends the sessions of clients that have just gone on. */
+    /** A duplicate command would close the sessions of clients that have just reconnected. */
     @Test
     void shouldGiveNoOrderWhereAnotherConfiguratorDoes() {
         // Given
@@ -104,7 +104,7 @@ class PgpoolReconcilerTest {
 
     @Test
     void shouldLeaveAMemberOfAWatchdogToTheConfiguratorOfItsLeader() {
-        // Given: the leader's time does not run out
+        // Given: a fixed clock, so the time allowed for the leader's configurator never expires
         pgpool.follows(true);
         serving(fixture.pgpool(pgpool, epoch -> true, InstantSource.fixed(Instant.EPOCH)));
 

@@ -19,7 +19,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
-/** A configurator finds a pgpool in whatever state; pg2 was sealed while nobody looked. */
+/**
+ * Tests that a configurator reroutes a pgpool from any initial state, after pg2 was sealed as the
+ * primary while no configurator was checking.
+ */
 class PgpoolStatesProperties {
 
     private static final Duration ROUND = Duration.ofMillis(300);
@@ -30,8 +33,10 @@ class PgpoolStatesProperties {
     private Instant now = Instant.parse("2026-12-22T10:00:00Z");
 
     /**
-     * @param leading 0: pgpool knows no primary
-     * @param knew whether the configurator had led it to pg1 before
+     * Reroutes pgpool from an arbitrary state, using at most four commands.
+     *
+     * @param leading the backend that pgpool uses as its primary, or 0 if it has none
+     * @param knew whether the configurator had previously routed pgpool to pg1
      */
     @Property(tries = 100)
     void shouldLeadItToThePrimaryWithFewOrders(
@@ -51,7 +56,7 @@ class PgpoolStatesProperties {
         pgpool.found(used, leading == 0 ? null : leading);
         pgpool.closed(closed);
 
-        // When: for two minutes
+        // When: the reconciler runs for two minutes
         PoolReconciler.Outcome outcome = null;
         for (int i = 0; i < 400; i++) {
             outcome = reconciler.run(SEALED, false, false, Epoch.NONE, () -> false);
@@ -87,7 +92,7 @@ class PgpoolStatesProperties {
         assertThat(pgpool.orders()).containsExactly("lead 2");
     }
 
-    /** Whatever pgpool does with them. */
+    /** The number of commands stays limited even if pgpool never accepts one of the nodes. */
     @Property(tries = 3)
     void shouldNotRepeatOrdersWithoutEnd(@ForAll @IntRange(min = 1, max = 3) int rejected) {
         // Given
@@ -96,7 +101,7 @@ class PgpoolStatesProperties {
         pgpool.promote(2);
         pgpool.reject(rejected);
 
-        // When: for an hour
+        // When: the reconciler runs for an hour
         for (int i = 0; i < 12_000; i++) {
             reconciler.run(SEALED, false, false, Epoch.NONE, () -> false);
             now = now.plus(ROUND);

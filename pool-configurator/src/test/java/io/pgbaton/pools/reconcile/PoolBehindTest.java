@@ -11,14 +11,20 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** A PgBouncer before another pool lets its clients go on when that one has followed. */
+/**
+ * Tests that a PgBouncer in front of another pool resumes its clients only after that pool has been
+ * rerouted.
+ */
 class PoolBehindTest {
 
     @AutoClose private final PoolFixture fixture = new PoolFixture();
     private final MemoryPgBouncer pgbouncer = fixture.pgbouncer;
     private final Behind behind = new Behind();
 
-    /** It may be one that nobody can lead: a wrong password stops no client. */
+    /**
+     * The pool behind may be unmanageable, for example because of a wrong password, and that must
+     * not block clients.
+     */
     @Test
     void shouldLeaveThePoolAsItIsUntilTheOneBehindWasLedOnce() {
         // Given

@@ -22,13 +22,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 
-/** Configurators over one PgBouncer and one store in memory. */
+/** Runs configurators against one in-memory PgBouncer and an in-memory substitute for etcd. */
 final class PoolFixture implements AutoCloseable {
 
-    /** Where each database leads in epochs whose primary is pg1. */
+    /** The host of each database in epochs whose primary is pg1. */
     static final Map<String, String> AT_1 = Map.of("orders", "10.0.0.1", "bills", "10.0.0.1");
 
-    /** Where each database leads in epochs whose primary is pg2. */
+    /** The host of each database in epochs whose primary is pg2. */
     static final Map<String, String> AT_2 = Map.of("orders", "10.0.0.2", "bills", "10.0.0.2");
 
     final MemoryPgBouncer pgbouncer = new MemoryPgBouncer();
@@ -40,13 +40,15 @@ final class PoolFixture implements AutoCloseable {
     private Epoch recorded = Epoch.NONE;
     private boolean storeAway;
 
-    /** A suspicion holds clients back for 600 ms. */
+    /** Creates a fixture in which a suspicion pauses clients for at most 600 ms. */
     PoolFixture() {
         this(Duration.ofMillis(600));
     }
 
     /**
-     * @param bound how long a suspicion may hold clients back
+     * Creates a fixture with a custom pause limit.
+     *
+     * @param bound how long a suspicion may pause clients
      */
     PoolFixture(Duration bound) {
         this.bound = bound;
@@ -56,7 +58,7 @@ final class PoolFixture implements AutoCloseable {
         return before(null);
     }
 
-    /** One of a PgBouncer that leads through this pool. */
+    /** Starts a worker for a PgBouncer that routes through the given pool. */
     PoolWorker before(@Nullable PoolBehind behind) {
         return started(
                 Declarations.POOL,
@@ -66,7 +68,10 @@ final class PoolFixture implements AutoCloseable {
                 Instant::now);
     }
 
-    /** One of a pgpool before the same nodes; its hours pass like minutes. */
+    /**
+     * Starts a worker for a pgpool in front of the same nodes, with a clock that runs 60 times as
+     * fast.
+     */
     PoolWorker pgpool(Pgpool pgpool, PoolClaim claim) {
         Instant start = Instant.now();
         return pgpool(
@@ -75,7 +80,7 @@ final class PoolFixture implements AutoCloseable {
                 () -> start.plus(Duration.between(start, Instant.now()).multipliedBy(60)));
     }
 
-    /** The same with a clock of the test's. */
+    /** Starts a worker for a pgpool, with the given clock. */
     PoolWorker pgpool(Pgpool pgpool, PoolClaim claim, InstantSource clock) {
         ClusterSpec spec = Declarations.SPEC;
         ClusterSpec.Pool pool =
@@ -109,7 +114,7 @@ final class PoolFixture implements AutoCloseable {
         return worker;
     }
 
-    /** What one of these configurators reaches the world through. */
+    /** Returns the external dependencies for one of this fixture's configurators. */
     PoolPorts ports(PoolAccess access, InstantSource clock) {
         return ports(access, null, clock);
     }
@@ -119,7 +124,7 @@ final class PoolFixture implements AutoCloseable {
                 access, behind, new Epochs(), quiet::add, events::add, PoolMeter.NONE, clock);
     }
 
-    /** A configurator that has led the pool to pg1 in epoch 1. */
+    /** Starts a worker, and waits until it has routed the pool to pg1 in epoch 1. */
     PoolWorker serving() {
         PoolWorker worker = worker();
         declare(Declarations.of(1, "pg1").build());
@@ -131,19 +136,19 @@ final class PoolFixture implements AutoCloseable {
         return worker;
     }
 
-    /** Waits until it is so. */
+    /** Waits until the assertion passes. */
     static void soon(ThrowingRunnable assertion) {
         await().atMost(Duration.ofSeconds(5))
                 .pollInterval(Duration.ofMillis(5))
                 .untilAsserted(assertion);
     }
 
-    /** Waits until it has been so for a while. */
+    /** Waits until the assertion has passed continuously for 300 ms. */
     static void still(ThrowingRunnable assertion) {
         still(assertion, Duration.ofMillis(300));
     }
 
-    /** Waits until it has been so for this long. */
+    /** Waits until the assertion has passed continuously for the given time. */
     static void still(ThrowingRunnable assertion, Duration time) {
         await().during(time)
                 .atMost(time.plusSeconds(3))
@@ -151,7 +156,7 @@ final class PoolFixture implements AutoCloseable {
                 .untilAsserted(assertion);
     }
 
-    /** Tells every configurator. */
+    /** Passes a declaration to every worker. */
     void declare(PoolDeclaration declaration) {
         workers.forEach(w -> w.declare(declaration));
     }

@@ -18,7 +18,10 @@ import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Has clients queue at a suspicion, a recovery and a switchover, and no longer than that. */
+/**
+ * Tests that clients are queued during a suspicion, a failover and a switchover, and no longer than
+ * that.
+ */
 class PoolPauseTest {
 
     @AutoClose private final PoolFixture fixture = new PoolFixture();
@@ -86,7 +89,7 @@ class PoolPauseTest {
         soon(() -> assertThat(pgbouncer.paused()).hasSize(2));
     }
 
-    /** That one has heard of the switchover before this one did. */
+    /** The other configurator has learned of the switchover before this one. */
     @Test
     void shouldNotLetClientsGoThatAnotherConfiguratorHolds() {
         // Given

@@ -16,7 +16,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Goes on where somebody else changed the pool, and where pool, disk or store are away. */
+/**
+ * Tests recovery from outside changes to the pool, and from failures of the pool, the disk and
+ * etcd.
+ */
 class PoolTroubleTest {
 
     @AutoClose private final PoolFixture fixture = new PoolFixture();
@@ -38,7 +41,10 @@ class PoolTroubleTest {
                                 .matches(e -> e.found().contains("10.6.6.6")));
     }
 
-    /** A configurator that was killed in a pause leaves one behind, and no record. */
+    /**
+     * A configurator that is killed during a pause leaves the database paused, without any record
+     * of it.
+     */
     @Test
     void shouldResumeWhatItFindsPausedWhenItStarts() {
         // Given

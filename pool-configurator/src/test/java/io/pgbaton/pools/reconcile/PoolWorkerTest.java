@@ -16,7 +16,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Leads a pool where the topology says, and nowhere else (I7, I8). */
+/** Tests that a pool is routed to the topology's primary and nowhere else (I7, I8). */
 class PoolWorkerTest {
 
     @AutoClose private final PoolFixture fixture = new PoolFixture();

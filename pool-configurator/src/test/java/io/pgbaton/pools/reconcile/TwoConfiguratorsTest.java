@@ -26,8 +26,9 @@ import org.junit.jupiter.api.Test;
 class TwoConfiguratorsTest {
 
     /**
-     * Both hear of the same history, each late by its own measure; one of them skips parts of it,
-     * as a feed may. Whatever they do to one another, the pool ends on the newest epoch, open.
+     * Both configurators receive the same sequence of declarations with different delays, and skip
+     * some of them, as a feed may. However they interfere with each other, the pool must end up
+     * unpaused on the latest epoch.
      */
     @RepeatedTest(20)
     void I7_shouldNeverLowerAnEpochAndEndOnTheNewest(RepetitionInfo repetition) throws Exception {

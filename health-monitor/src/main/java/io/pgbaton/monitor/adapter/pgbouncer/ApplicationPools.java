@@ -19,24 +19,33 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pools of one PgBouncer that the application uses, one for each role and database, followed
- * from one poll to the next. The console does not show that a server refuses a role: its clients
- * are disconnected at once. Not thread-safe.
+ * Tracks the application's pools in one PgBouncer from poll to poll; there is one pool per role and
+ * database. This is needed because the admin console does not show that a server rejects a role:
+ * the role's clients are disconnected immediately. Not thread-safe.
  */
 final class ApplicationPools {
 
-    /** A role without a server connection for this long is no longer in use, if others are. */
+    /**
+     * The time without a server connection after which a role counts as no longer in use, provided
+     * that other roles are in use.
+     */
     private static final Duration RETIRED = Duration.ofHours(1);
 
-    /** A poll meets a login only by chance, so several are collected over this time. */
+    /**
+     * The period over which observed logins are collected, because a poll catches a login in
+     * progress only by chance.
+     */
     private static final Duration WINDOW = Duration.ofMinutes(2);
 
     private static final int FAILED_LOGINS = 3;
 
-    /** How long after a pool has lost its last server connection its logins are searched for. */
+    /**
+     * How long extra polls search for a pool's login attempts after it has lost its last server
+     * connection.
+     */
     private static final Duration SEARCH = Duration.ofMinutes(1);
 
-    /** Limits the size of an observation. */
+    /** The maximum number of pools to report, which limits the size of an observation. */
     private static final int MOST = 200;
 
     private record Name(String database, String user) {}
@@ -46,7 +55,10 @@ final class ApplicationPools {
         private @Nullable String address;
         private @Nullable Boolean tls;
 
-        /** When a login was under way, since the pool last had a server connection. */
+        /**
+         * The times at which a login was seen in progress, since the pool last had a server
+         * connection.
+         */
         private final Deque<Instant> logins = new ArrayDeque<>();
     }
 
@@ -56,7 +68,9 @@ final class ApplicationPools {
             new TreeMap<>(Comparator.comparing(Name::database).thenComparing(Name::user));
 
     /**
-     * @param databases those of the cluster
+     * Creates a tracker that knows no pools yet.
+     *
+     * @param databases the cluster's databases
      * @param ownRole the role that health-monitors log in with
      */
     ApplicationPools(List<String> databases, String ownRole) {
@@ -65,7 +79,7 @@ final class ApplicationPools {
     }
 
     /**
-     * Takes the answers to {@code SHOW POOLS} and {@code SHOW SERVERS}.
+     * Updates the tracked pools from the results of {@code SHOW POOLS} and {@code SHOW SERVERS}.
      *
      * @param keepsServers whether PgBouncer would keep a server connection that it has opened
      */
@@ -100,9 +114,9 @@ final class ApplicationPools {
     }
 
     /**
-     * Whether {@code SHOW POOLS} should be asked again at once: a pool has just lost its server
-     * connections, or its logins have been failing, and this answer shows no login. A login that is
-     * refused lasts only milliseconds.
+     * Returns whether {@code SHOW POOLS} should be repeated immediately, because a rejected login
+     * lasts only milliseconds. That is the case if a pool has just lost its server connections or
+     * its logins have been failing, and this result shows no login in progress.
      */
     boolean missesLogin(Rows shown, Instant now) {
         boolean suspect = false;
@@ -122,8 +136,9 @@ final class ApplicationPools {
     }
 
     /**
-     * The roles that are in use. A pool also remains of a single attempt that was never allowed, so
-     * one without a recent server connection counts only if no other has one in its database.
+     * Returns the roles that are in use. Even a single rejected login leaves a pool behind, so a
+     * pool without a recent server connection counts only if no other pool of its database has had
+     * one.
      */
     List<PoolObserved.Client> clients(Instant now) {
         Predicate<Pool> recent =
@@ -151,7 +166,10 @@ final class ApplicationPools {
                 .toList();
     }
 
-    /** A role for which PgBouncer keeps logging in and gets no connection; null: none is known. */
+    /**
+     * Returns a login failure for a role whose server logins PgBouncer keeps retrying without
+     * success, or null if no such role is known.
+     */
     PoolObserved.@Nullable Logins refused(Instant now) {
         return pools.entrySet().stream()
                 .filter(pool -> pool.getValue().logins.size() >= FAILED_LOGINS)

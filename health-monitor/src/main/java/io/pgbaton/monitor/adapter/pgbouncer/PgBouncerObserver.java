@@ -29,18 +29,27 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at one PgBouncer through its console, which knows the simple query protocol and one
- * statement at a time only (PgBouncer manual, "Admin console"). One thread looks.
+ * Checks one PgBouncer through its admin console, which supports only the simple query protocol and
+ * one statement at a time (PgBouncer manual, "Admin console"). Used by a single thread.
  */
 public final class PgBouncerObserver implements PoolObserver {
 
-    /** In seconds: as long as a login may take. */
+    /**
+     * The client wait time, in seconds, from which a wait counts as a failed login. It equals the
+     * login timeout.
+     */
     private static final int LONG_WAIT = 3;
 
-    /** An open session outlives a change of the password, so the login is repeated this often. */
+    /**
+     * The number of polls between two test logins to the console. The login is repeated because an
+     * open session survives a password change.
+     */
     private static final int POLLS_PER_LOGIN = 15;
 
-    /** Together a little longer than the recommended {@code server_login_retry}. */
+    /**
+     * The maximum number of extra {@code SHOW POOLS} samples. Together they take a little longer
+     * than the recommended {@code server_login_retry}.
+     */
     private static final int SAMPLES = 40;
 
     private static final Duration BETWEEN_SAMPLES = Duration.ofMillis(3);
@@ -59,12 +68,12 @@ public final class PgBouncerObserver implements PoolObserver {
     private @Nullable String version;
 
     /**
-     * Does not dial yet.
+     * Creates an observer without connecting.
      *
      * @param ownRole the role that health-monitors log in with through the pool
-     * @param databases those of the cluster
-     * @param nodes of the cluster
-     * @param timeout for the connect, and for each statement
+     * @param databases the cluster's databases
+     * @param nodes the cluster's nodes
+     * @param timeout the timeout for connecting, and for each statement
      */
     public PgBouncerObserver(
             NodeDialer dialer,
@@ -169,11 +178,13 @@ public final class PgBouncerObserver implements PoolObserver {
     }
 
     /**
-     * Clients who wait although their pool has no server at all: none lets it in. Null when there
-     * are none, which proves little: those who come anew are sent away at once.
+     * Returns a login failure if clients are waiting in a pool that has no server connection at
+     * all, which means that no server accepts PgBouncer's logins. Returns null if no clients wait
+     * like that. This proves little, because PgBouncer may reject new clients immediately.
      *
-     * @param full databases for which PgBouncer itself wants no more connections: clients take
-     *     turns there, and a health-monitor that waits for one of its own proves nothing
+     * @param full the databases that have reached PgBouncer's own connection limit; their clients
+     *     share the existing connections, so it proves nothing if a health-monitor has to wait for
+     *     one
      */
     private PoolObserved.@Nullable Logins waiting(Rows rows, Set<String> full) {
         for (int row = 0; row < rows.size(); row++) {
@@ -205,8 +216,9 @@ public final class PgBouncerObserver implements PoolObserver {
     }
 
     /**
-     * Whether an entry of the user's own leads to a node, by whatever name: it stays behind when
-     * the primary moves. It may have several hosts, or none: then it is a unix socket's.
+     * Returns whether a user-defined database entry points to a cluster node, under any name. Such
+     * an entry is not updated after a failover or switchover. An entry may list several hosts, or
+     * none for a Unix socket.
      */
     private boolean isNode(@Nullable String hosts, @Nullable String port) {
         return Arrays.stream(hosts == null ? new String[] {"/"} : hosts.split(","))
@@ -217,7 +229,10 @@ public final class PgBouncerObserver implements PoolObserver {
                                         .anyMatch(n -> leadsTo(host, n.host())));
     }
 
-    /** Sockets and the loopback are those of PgBouncer's own host. */
+    /**
+     * Returns whether an entry's host refers to a node's host. A Unix socket or loopback address
+     * refers to PgBouncer's own host.
+     */
     private boolean leadsTo(String host, String node) {
         boolean own = host.startsWith("/") || Hosts.loopback(host);
         return !host.startsWith("/") && addresses.meet(node, host)
@@ -242,7 +257,10 @@ public final class PgBouncerObserver implements PoolObserver {
                 host == null ? "a unix socket" : host, Integer.parseInt(port));
     }
 
-    /** PAUSE without a name stands in no row of SHOW DATABASES. */
+    /**
+     * Returns whether all of PgBouncer is paused. A {@code PAUSE} without a database name does not
+     * appear in {@code SHOW DATABASES}.
+     */
     private boolean pausedAsAWhole(Session console) throws NodeException {
         Rows rows = console.query("SHOW STATE", timeout);
         for (int row = 0; row < rows.size(); row++) {
@@ -279,7 +297,10 @@ public final class PgBouncerObserver implements PoolObserver {
         return settings;
     }
 
-    /** The console shows the setting in seconds, with a fraction if it has one. */
+    /**
+     * Returns {@code query_wait_timeout} in milliseconds, or null if it cannot be read. The console
+     * shows it in seconds, possibly with a fraction.
+     */
     private static @Nullable Long queryWaitMillis(Map<String, String> settings) {
         try {
             return Math.round(
@@ -290,8 +311,8 @@ public final class PgBouncerObserver implements PoolObserver {
     }
 
     /**
-     * Whether it is one of several processes that answer at the same address and no other: whoever
-     * dials reaches any of them.
+     * Returns whether this PgBouncer process shares its only listen address with other processes,
+     * so that a connection may reach any of them.
      */
     private static boolean shared(Map<String, String> settings) {
         return "1".equals(settings.get("so_reuseport"))
@@ -300,8 +321,9 @@ public final class PgBouncerObserver implements PoolObserver {
     }
 
     /**
-     * A PgBouncer that was told to end listens no more, and waits until all its clients have left,
-     * this one too. It does not log this.
+     * Throws if PgBouncer refuses new connections, so that the console session is closed. A
+     * PgBouncer that is shutting down stops listening and waits for all clients to disconnect,
+     * including this one. PgBouncer does not log the ping.
      */
     private void leaveIfEnding() throws NodeException {
         try {
@@ -313,7 +335,11 @@ public final class PgBouncerObserver implements PoolObserver {
         }
     }
 
-    /** A login that only takes long says nothing about the password. */
+    /**
+     * Tests a new login to the console, and throws if it is rejected or the password file is
+     * unusable. A login that is merely slow is ignored, because it is no evidence about the
+     * password.
+     */
     private void leaveIfRefused() throws NodeException {
         try {
             dialer.connect(admin, login, timeout).close();

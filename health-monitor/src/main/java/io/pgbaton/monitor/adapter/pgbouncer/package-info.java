@@ -1,4 +1,4 @@
-/** Observes PgBouncer over its admin console. */
+/** Monitors PgBouncer through its admin console. */
 @NullMarked
 package io.pgbaton.monitor.adapter.pgbouncer;
 

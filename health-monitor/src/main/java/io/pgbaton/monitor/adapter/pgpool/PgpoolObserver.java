@@ -21,10 +21,13 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at one pgpool-II: whom it writes to, and which nodes it uses. */
+/** Checks one pgpool-II: which node it uses as the primary, and which backends are attached. */
 public final class PgpoolObserver implements PoolObserver {
 
-    /** It asks each node before it answers, and waits for those that are gone. */
+    /**
+     * The time limit for a PCP session. pgpool contacts every node before it responds, and waits
+     * for those that are down.
+     */
     private static final Duration ANSWER = Duration.ofSeconds(6);
 
     private final NodeAddress pcp;
@@ -34,10 +37,12 @@ public final class PgpoolObserver implements PoolObserver {
     private final Supplier<Instant> wall;
 
     /**
-     * @param pcp where PCP listens; named like the pool
-     * @param user of pcp.conf
-     * @param databases those of the cluster, which all lead to one primary
-     * @param nodes of the cluster
+     * Creates an observer without connecting.
+     *
+     * @param pcp the address at which PCP listens, named after the pool
+     * @param user a user from pcp.conf
+     * @param databases the cluster's databases, which pgpool routes to the same primary
+     * @param nodes the cluster's nodes
      */
     public PgpoolObserver(
             NodeAddress pcp,
@@ -101,7 +106,7 @@ public final class PgpoolObserver implements PoolObserver {
                 remarks.isEmpty() ? null : remarks);
     }
 
-    /** Nothing is kept open. */
+    /** Does nothing, because no connection stays open between checks. */
     @Override
     public void close() {}
 }

@@ -1,4 +1,4 @@
-/** Looks at pgpool-II by PCP. */
+/** Monitors pgpool-II through PCP. */
 @NullMarked
 package io.pgbaton.monitor.adapter.pgpool;
 

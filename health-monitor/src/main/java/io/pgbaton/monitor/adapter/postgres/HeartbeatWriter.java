@@ -13,22 +13,26 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one vantage's heartbeat row, on a connection of its own: a commit that waits for its
- * standby must not make a live primary look silent.
+ * Writes one vantage's heartbeat row. It uses a separate connection, so that a commit waiting for a
+ * standby does not make a live primary appear silent.
  *
- * <p>Past its deadline the connection is aborted, never cancelled: PostgreSQL answers a cancelled
- * synchronous wait as success. The server's backend goes on waiting then, since it does not look at
- * its socket in that wait, and it keeps the row locked. So the next connection first terminates
- * what its predecessors left behind; a cluster that stays without standbys would otherwise collect
- * one backend each few seconds until none is free.
+ * <p>After a timeout the connection is aborted, never canceled, because PostgreSQL reports a
+ * canceled wait for synchronous replication as success. The server's backend then keeps waiting,
+ * since it does not check its socket during that wait, and keeps the row locked. Each new
+ * connection therefore first terminates the backends of earlier ones. Otherwise a cluster without
+ * standbys would gain one backend every few seconds, until no connection is left.
  *
- * <p>The row is updated in place and needs no room, while a client's insert does. So each heartbeat
- * also has the server write 1 MB to a temporary file, which is gone at once and leaves no WAL: on a
- * full disk that fails with 53100 (docs/decisions/0034).
+ * <p>The row is updated in place and needs no disk space, whereas a client's insert does. Each
+ * heartbeat therefore also makes the server write 1 MB to a temporary file, which is deleted
+ * immediately and generates no WAL. On a full disk that fails with SQLSTATE 53100
+ * (docs/decisions/0034).
  */
 public final class HeartbeatWriter implements AutoCloseable {
 
-    /** Somebody else's lock on the table is no sign of a primary that does not commit. */
+    /**
+     * The heartbeat's {@code lock_timeout}. Another session's lock on the table must not be
+     * mistaken for a primary that cannot commit.
+     */
     private static final Duration LOCK_PATIENCE = Duration.ofSeconds(1);
 
     private static final String LOCKED = "55P03";
@@ -38,7 +42,8 @@ public final class HeartbeatWriter implements AutoCloseable {
             "select set_config('lock_timeout', '"
                     + LOCK_PATIENCE.toMillis()
                     + "ms', false), set_config('work_mem', '64kB', false)"
-                    // Not on a disk of its own: that it is full keeps no write from going through.
+                    // Ignore temporary tablespaces: a separate disk for them can be full without
+                    // blocking any write.
                     + ", set_config('temp_tablespaces', '', false)";
 
     private static final String LEFTOVERS =
@@ -65,9 +70,9 @@ public final class HeartbeatWriter implements AutoCloseable {
     private @Nullable NodeAddress connected;
 
     /**
-     * Does not dial yet.
+     * Creates a writer without connecting.
      *
-     * @param timeout for the connect, and for each statement
+     * @param timeout the timeout for connecting, and for each statement
      */
     public HeartbeatWriter(NodeDialer dialer, String vantage, Duration timeout) {
         this.dialer = dialer;
@@ -75,7 +80,7 @@ public final class HeartbeatWriter implements AutoCloseable {
         this.timeout = timeout;
     }
 
-    /** Writes the row, waits for the commit, and asks for room. */
+    /** Writes the heartbeat row, waits for the commit, and then tests for free disk space. */
     public HeartbeatResult write(NodeAddress to, Login login, Epoch epoch, Instant at) {
         boolean issued = false;
         try {
@@ -107,7 +112,8 @@ public final class HeartbeatWriter implements AutoCloseable {
         try {
             open.query(ROOM, timeout);
         } catch (NodeException e) {
-            // A limit on temporary files, for example, is no full disk; the commit went through.
+            // The commit succeeded, and another error, such as a limit on temporary files, does not
+            // mean a full disk.
             if (e.kind() == Kind.SQL && !DISK_FULL.equals(e.sqlState())) {
                 return HeartbeatResult.COMMITTED;
             }

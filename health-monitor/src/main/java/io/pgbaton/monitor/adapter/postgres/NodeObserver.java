@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The observing connection to one node. It is kept open from probe to probe; a probe that finds it
- * broken dials anew within the same probe, so that a dead node is called refused by the first probe
- * and not by the one after. One thread probes.
+ * Probes one node over a connection that stays open between probes. If a probe finds the connection
+ * broken, it reconnects immediately, so that a dead node is reported as refused by that probe and
+ * not only by the next one. Used by a single thread.
  */
 public final class NodeObserver implements AutoCloseable {
 
@@ -41,10 +41,9 @@ public final class NodeObserver implements AutoCloseable {
     private PreparedProbes prepared = new PreparedProbes();
 
     /**
-     * Does not dial yet.
+     * Creates an observer without connecting.
      *
-     * @param onBreak called, from a thread that must not block, when the kept-open connection
-     *     breaks between two probes
+     * @param onBreak called when the open connection breaks between two probes; must not block
      */
     public NodeObserver(
             NodeDialer dialer,
@@ -62,7 +61,8 @@ public final class NodeObserver implements AutoCloseable {
     }
 
     /**
-     * Probes once. Takes at most {@code timeout} for each of at most three connects and queries.
+     * Probes the node once. Makes up to three attempts, in which each connect and each query takes
+     * at most {@code timeout}.
      */
     public ProbeResult probe(Duration timeout) {
         probing = true;
@@ -103,7 +103,8 @@ public final class NodeObserver implements AutoCloseable {
             if (e.kind() != Kind.SQL) {
                 throw e;
             }
-            // Promoted in the middle of the query, or what could be read is gone: ask for less.
+            // The node was promoted during the query, or a table or privilege is gone. Retry with
+            // the minimal query.
             slow = new Slow(slow.systemIdentifier(), slow.pendingRestart(), null, Readable.LEAST);
             return askOnce(to, timeout);
         }

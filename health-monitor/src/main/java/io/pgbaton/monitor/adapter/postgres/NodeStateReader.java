@@ -16,15 +16,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the answer to {@link ProbeQuery}. */
+/** Parses the result of {@link ProbeQuery}. */
 final class NodeStateReader {
 
     private NodeStateReader() {}
 
     /**
-     * What is read once a second and kept in between.
+     * The slowly changing values that are read once a second and cached in between.
      *
-     * @param readable what may be asked for next time
+     * @param readable the optional sources that the next probe may query
      */
     record Slow(
             String systemIdentifier,
@@ -34,7 +34,7 @@ final class NodeStateReader {
         static final Slow UNKNOWN = new Slow("", List.of(), null, Readable.LEAST);
     }
 
-    /** The slow part of a full answer. */
+    /** Returns the slowly changing values from the result of a full probe. */
     static Slow slow(Rows rows) {
         List<String> pending = new ArrayList<>();
         json(rows, "pending").forEach(name -> pending.add(name.asText()));
@@ -46,9 +46,9 @@ final class NodeStateReader {
     }
 
     /**
-     * The node's state.
+     * Returns the node's state from a probe's result.
      *
-     * @param now by the monitor's clock, which also wrote the heartbeats
+     * @param now the current time by the monitor's clock, which also timestamps the heartbeats
      */
     static NodeState state(Rows rows, Slow slow, Instant now) {
         boolean recovering = truth(rows, "recovering");

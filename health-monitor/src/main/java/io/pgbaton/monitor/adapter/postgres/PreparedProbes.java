@@ -8,15 +8,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The probe's statements as one session has prepared them: a statement that is asked four times a
- * second at each node is parsed and planned once. It has no parameters, so its plan is kept from
- * the first execution on (PostgreSQL manual, PREPARE).
+ * The probe statements that one session has prepared. A probe runs four times a second on each
+ * node, so its statement is parsed and planned only once. It has no parameters, so its plan is
+ * cached from the first execution (PostgreSQL manual, PREPARE).
  */
 final class PreparedProbes {
 
     private final Map<String, String> names = new HashMap<>();
 
-    /** Executes a statement; in the first time on this session it is prepared before. */
+    /** Executes a statement, preparing it first if this session has not run it before. */
     Rows execute(Session session, String sql, Duration timeout) throws NodeException {
         String name = names.get(sql);
         if (name == null) {

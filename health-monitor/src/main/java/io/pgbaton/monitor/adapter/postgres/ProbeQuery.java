@@ -1,20 +1,21 @@
 package io.pgbaton.monitor.adapter.postgres;
 
 /**
- * The one statement of a probe: one row, one round trip, nothing that takes a lock that a writer
- * holds. Made to work with the least of rights: what needs a grant, or a table that adoption
- * creates, is asked for only after the node said that it can be read.
+ * Builds the single query of a probe. It returns one row in one round trip, and takes no lock that
+ * a writer holds. It works with minimal privileges: anything that needs a grant, or a table that
+ * adoption creates, is queried only after the node has reported it as readable.
  *
- * <p>Facts it rests on (PostgreSQL manual, "System Information Functions", "System Administration
- * Functions"):
+ * <p>The query relies on these facts (PostgreSQL manual, "System Information Functions" and "System
+ * Administration Functions"):
  *
  * <ul>
- *   <li>{@code pg_control_checkpoint} keeps the old timeline after a promotion until the next
- *       checkpoint; the name of the current WAL file has the new one at once.
- *   <li>The position functions raise an error in the wrong role, so all go by one reading of {@code
- *       pg_is_in_recovery()}; a promotion in between is answered by one repetition.
- *   <li>{@code pg_file_settings} parses the files anew on each read, {@code pg_settings} has
- *       hundreds of rows: both are read in a full probe only.
+ *   <li>After a promotion, {@code pg_control_checkpoint} shows the old timeline until the next
+ *       checkpoint. The name of the current WAL file shows the new one immediately.
+ *   <li>The WAL position functions raise an error in the wrong server role, so they all depend on
+ *       one call of {@code pg_is_in_recovery()}. If a promotion happens in between, the query is
+ *       retried once.
+ *   <li>{@code pg_file_settings} parses the configuration files on each read, and {@code
+ *       pg_settings} has hundreds of rows. Both are therefore read only in a full probe.
  * </ul>
  */
 final class ProbeQuery {
@@ -72,9 +73,9 @@ final class ProbeQuery {
     private ProbeQuery() {}
 
     /**
-     * The statement's text.
+     * Returns the text of the probe query.
      *
-     * @param full with what is read once a second only
+     * @param full whether to include the values that are read only once a second
      */
     static String sql(Readable readable, boolean full) {
         StringBuilder sql = new StringBuilder(BASE);
@@ -91,10 +92,10 @@ final class ProbeQuery {
     }
 
     /**
-     * What the node lets this role read, as far as is known.
+     * The optional sources that the monitor's role is known to be able to read on a node.
      *
-     * @param promised {@code pg_file_settings}
-     * @param heartbeats the table {@code pgbaton.heartbeat}
+     * @param promised whether {@code pg_file_settings} is readable
+     * @param heartbeats whether the table {@code pgbaton.heartbeat} is readable
      */
     record Readable(boolean promised, boolean heartbeats) {
         static final Readable LEAST = new Readable(false, false);

@@ -1,4 +1,4 @@
-/** Observes PostgreSQL nodes and writes the heartbeat, over the node port. */
+/** Probes PostgreSQL nodes and writes the heartbeat, using the {@code NodeDialer} interface. */
 @NullMarked
 package io.pgbaton.monitor.adapter.postgres;
 

@@ -92,7 +92,10 @@ class ApplicationPoolsTest {
         return pools.clients(now).stream().map(PoolObserved.Client::user).toList();
     }
 
-    /** Each line has the database, the role, idle servers and logins under way. */
+    /**
+     * Simulates one poll. Each line has the database, the role, the number of idle servers and the
+     * number of logins in progress.
+     */
     private void poll(String... lines) {
         now = now.plusSeconds(1);
         pools.polled(shown(lines), rows("database user"), keepsServers, now);

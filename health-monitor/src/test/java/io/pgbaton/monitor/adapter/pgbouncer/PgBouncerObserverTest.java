@@ -25,7 +25,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PgBouncerObserverTest {
 
-    /** As {@code SHOW DATABASES} has it: a database of the pool, and entries of the user's own. */
+    /**
+     * Returns a {@code SHOW DATABASES} result with one managed database and several user-defined
+     * entries.
+     */
     private static Rows databases(int most) {
         return rows(
                 "name host port paused disabled max_connections current_connections",
@@ -54,7 +57,9 @@ class PgBouncerObserverTest {
                         "both leads to 10.0.0.9,10.0.0.1:5432 and is not led");
     }
 
-    /** A unix socket on a node's own host stays behind just so. */
+    /**
+     * An entry that uses a Unix socket on a node's own host is not updated after a failover either.
+     */
     @Test
     void shouldNameEntriesThatLeadToTheNodeOnPgBouncersOwnHost() {
         // When
@@ -65,7 +70,10 @@ class PgBouncerObserverTest {
                 .contains("here leads to /var/run/postgresql:5432 and is not led");
     }
 
-    /** Each dial reaches another one, and the rest lead to the old primary. */
+    /**
+     * Each connection may reach a different process, so the other processes would keep routing to
+     * the old primary.
+     */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -78,7 +86,9 @@ class PgBouncerObserverTest {
         assertThat(String.valueOf(seen.remarks()).contains("other processes")).isEqualTo(told);
     }
 
-    /** The console says nothing of a server that lets nobody in: only clients show it. */
+    /**
+     * The console does not show that a server rejects all logins; only waiting clients reveal it.
+     */
     @ParameterizedTest
     @CsvSource({"1, 0, 7, true", "1, 1, 7, false", "1, 0, 1, false", "0, 0, 0, false"})
     void shouldTellOfClientsWhoWaitWhileThereIsNoServer(
@@ -98,7 +108,10 @@ class PgBouncerObserverTest {
         }
     }
 
-    /** Its clients take turns then, and whoever waits for a connection more proves nothing. */
+    /**
+     * At PgBouncer's connection limit, clients share the existing connections, so waiting for
+     * another one is no sign of a failure.
+     */
     @ParameterizedTest
     @CsvSource({"20, true", "21, false", "0, false"})
     void shouldTakeItsOwnLimitForNoTrouble(int most, boolean full) {

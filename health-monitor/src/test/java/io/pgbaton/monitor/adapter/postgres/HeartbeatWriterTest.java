@@ -84,7 +84,7 @@ class HeartbeatWriterTest {
         assertThat(asked).anyMatch(sql -> sql.contains(UPSERT));
     }
 
-    /** A limit on temporary files, for example. */
+    /** The disk space test can also fail for other reasons, such as a limit on temporary files. */
     @Test
     void shouldNotMindAnythingElseAboutTheRoom() {
         // Given
@@ -130,7 +130,7 @@ class HeartbeatWriterTest {
         assertThat(write().issued()).isFalse();
     }
 
-    /** Somebody locks the table: that is no sign of a primary that does not commit. */
+    /** Another session's lock on the table does not mean that the primary cannot commit. */
     @Test
     void shouldCallALockAFailure() {
         // Given
@@ -150,7 +150,7 @@ class HeartbeatWriterTest {
         assertThat(write().outcome()).isEqualTo(HeartbeatOutcome.UNANSWERED);
     }
 
-    /** Answers what a heartbeat asks. */
+    /** A fake session that answers the heartbeat's statements. */
     private final class Scripted extends FakeSession {
         @Override
         public Rows query(String sql, Duration timeout) throws NodeException {

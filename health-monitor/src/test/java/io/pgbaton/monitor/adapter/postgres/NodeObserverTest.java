@@ -30,7 +30,10 @@ class NodeObserverTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:10Z");
 
-    /** What each connect, then each query does, in order: Rows, or a Kind to fail with. */
+    /**
+     * The scripted results of successive connection attempts and queries: a successful result, or
+     * the Kind to fail with.
+     */
     private final Deque<Object> connects = new ArrayDeque<>();
 
     private final Deque<Object> queries = new ArrayDeque<>();

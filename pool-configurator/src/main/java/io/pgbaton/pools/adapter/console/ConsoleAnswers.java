@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what the console answers; tried with PgBouncer 1.24.1. */
+/** Parses the responses of PgBouncer's admin console. Tested with PgBouncer 1.24.1. */
 final class ConsoleAnswers {
 
     private static final Pattern VERSION =
@@ -26,17 +26,26 @@ final class ConsoleAnswers {
 
     private ConsoleAnswers() {}
 
-    /** {@code PAUSE} of what is paused, globally or by itself. */
+    /**
+     * Returns whether {@code PAUSE} failed because the database, or all of PgBouncer, is already
+     * paused.
+     */
     static boolean alreadyPaused(NodeException answer) {
         return answer.kind() == Kind.SQL && text(answer).contains("already suspended/paused");
     }
 
-    /** {@code RESUME} of what is not paused: the texts differ between db and all. */
+    /**
+     * Returns whether {@code RESUME} failed because nothing is paused. The error text differs
+     * between one database and all of PgBouncer.
+     */
     static boolean notPaused(NodeException answer) {
         return answer.kind() == Kind.SQL && text(answer).contains("not paused");
     }
 
-    /** An order of a user who is in {@code stats_users} alone. */
+    /**
+     * Returns whether a command failed because the user is only in {@code stats_users}, and not in
+     * {@code admin_users}.
+     */
     static boolean looksOnly(NodeException answer) {
         return answer.kind() == Kind.SQL && text(answer).contains("admin access needed");
     }
@@ -56,7 +65,10 @@ final class ConsoleAnswers {
         return databases;
     }
 
-    /** {@code SHOW STATE}: whether the whole PgBouncer is paused or suspended. */
+    /**
+     * Returns whether the result of {@code SHOW STATE} says that all of PgBouncer is paused or
+     * suspended.
+     */
     static boolean held(Rows rows) {
         return rows.values().stream()
                 .anyMatch(row -> !"active".equals(row.getFirst()) && "yes".equals(row.getLast()));
@@ -92,9 +104,9 @@ final class ConsoleAnswers {
     }
 
     /**
-     * Whether all these databases are paused and no transaction runs in them. A pause closes each
-     * server connection as soon as it is released. In session mode that happens only when the
-     * client disconnects, so the switchover does not wait for such connections.
+     * Returns whether all the named databases are paused and have no running transaction. A pause
+     * closes each server connection as soon as it is released. In session mode that happens only
+     * when the client disconnects, so the switchover does not wait for such connections.
      *
      * <p>A connection is in session mode if its pool is (by the user's, the database's or the
      * global {@code pool_mode}), or if it is a replication connection, whatever the pool's mode
@@ -122,7 +134,7 @@ final class ConsoleAnswers {
                                                 || sessionPools.contains(pool(servers, row)));
     }
 
-    /** A pool is identified by its database and user. */
+    /** Returns the key of a row's pool, which consists of its database and user. */
     private static List<String> pool(Rows rows, int row) {
         return List.of(value(rows, row, "database"), value(rows, row, "user"));
     }
@@ -132,7 +144,10 @@ final class ConsoleAnswers {
                 && !value(servers, row, "replication").equals("none");
     }
 
-    /** Client pointer to the id that {@code KILL_CLIENT} takes; empty before 1.24. */
+    /**
+     * Returns a map from each client's {@code ptr} to the ID that {@code KILL_CLIENT} expects. The
+     * map is empty before PgBouncer 1.24.
+     */
     static Map<String, String> clientIds(Rows rows) {
         Map<String, String> ids = new HashMap<>();
         if (rows.columns().contains("id")) {
@@ -143,7 +158,10 @@ final class ConsoleAnswers {
         return ids;
     }
 
-    /** Whether any console user of this version can kill clients (CVE-2026-6667, before 1.25.2). */
+    /**
+     * Returns whether this PgBouncer version lets any console user kill clients (CVE-2026-6667,
+     * before 1.25.2).
+     */
     static boolean vulnerable(String version) {
         Matcher matcher = VERSION.matcher(version);
         if (!matcher.find()) {
@@ -154,7 +172,7 @@ final class ConsoleAnswers {
         return all < 1_025_002;
     }
 
-    /** A database's name as the console's statements take it. */
+    /** Quotes a database name for use in a console command. */
     static String quoted(String database) {
         return '"' + database.replace("\"", "\"\"") + '"';
     }
@@ -168,7 +186,10 @@ final class ConsoleAnswers {
         return value == null ? "" : value;
     }
 
-    /** An address as Java writes it (IPv6 has many forms); a Unix socket's name as it is. */
+    /**
+     * Returns an IP address in Java's notation, because an IPv6 address has many spellings. A Unix
+     * socket's name is returned unchanged.
+     */
     private static String canonical(String address) {
         try {
             return InetAddress.ofLiteral(address).getHostAddress();

@@ -7,10 +7,13 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import java.time.Duration;
 
-/** Opens sessions on one pool's console. */
+/** Opens sessions on one PgBouncer's admin console. */
 record ConsoleDialer(NodeDialer nodes, NodeAddress address, Login login) {
 
-    /** A cold JVM takes its time over the first SCRAM exchange. */
+    /**
+     * The connection timeout. It is generous because the first SCRAM exchange is slow in a newly
+     * started JVM.
+     */
     private static final Duration CONNECT = Duration.ofSeconds(2);
 
     Session dial() throws NodeException {
@@ -18,8 +21,9 @@ record ConsoleDialer(NodeDialer nodes, NodeAddress address, Login login) {
     }
 
     /**
-     * Whether nobody listens there any more. That is how a PgBouncer shows on open connections that
-     * it was told to end: it waits until all its clients have left. It does not log this.
+     * Returns whether PgBouncer refuses new connections. This is how a shutdown is detected:
+     * PgBouncer stops listening, but keeps existing connections open until their clients
+     * disconnect. PgBouncer does not log the ping.
      */
     boolean refused() {
         try {

@@ -9,12 +9,13 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A console connection for {@code PAUSE} alone, kept open, of one database or of several. A pause
- * that waits for running transactions blocks its answer, and after a {@code RESUME} from elsewhere
- * it never comes (PgBouncer issue 715): such a connection is given up, not reused.
+ * A persistent console connection that is used only for {@code PAUSE}, of one database or of
+ * several. PgBouncer does not respond to a pause while it waits for running transactions, and never
+ * responds if another connection sends {@code RESUME} meanwhile (PgBouncer issue 715). Such a
+ * connection is therefore closed, not reused.
  *
- * <p>PgBouncer takes the next pause while one waits, so that all begin at once; but it answers
- * several with one answer, which tells nothing of any of them.
+ * <p>PgBouncer accepts the next pause while one is waiting, so that all take effect at once. But it
+ * sends a single response for several pauses, which proves nothing about any one of them.
  */
 final class PauseConnection {
 
@@ -29,14 +30,20 @@ final class PauseConnection {
     private boolean closed;
 
     /**
-     * @param bound a pause that was not answered by then is given up; it stays in force
+     * Creates a pause connection without connecting yet.
+     *
+     * @param bound the time after which the wait for a response is abandoned; the pause itself
+     *     stays in effect
      */
     PauseConnection(ConsoleDialer dialer, Duration bound) {
         this.dialer = dialer;
         this.bound = bound;
     }
 
-    /** Sends the pauses; completes when they are answered, exceptionally when one was refused. */
+    /**
+     * Sends {@code PAUSE} for each database. The future completes when PgBouncer has responded, and
+     * fails if it rejects a pause.
+     */
     synchronized CompletableFuture<@Nullable Void> pause(List<String> databases) {
         giveUp();
         CompletableFuture<@Nullable Void> answer = new CompletableFuture<>();
@@ -46,7 +53,7 @@ final class PauseConnection {
         return answer;
     }
 
-    /** Gives up a pause that waits still. */
+    /** Abandons a pause that is still waiting for its response, by closing the connection. */
     synchronized void giveUp() {
         if (inFlight != null && !inFlight.isDone()) {
             drop();
@@ -54,12 +61,17 @@ final class PauseConnection {
         inFlight = null;
     }
 
-    /** Whether the newest pause, of one database, was answered, and not given up since. */
+    /**
+     * Returns whether the latest pause has been acknowledged and not abandoned since. Meaningful
+     * only for a pause of a single database.
+     */
     synchronized boolean quiet() {
         return inFlight != null && inFlight.isDone() && !inFlight.isCompletedExceptionally();
     }
 
-    /** Opens the connection if there is none, or sees whether it still answers. */
+    /**
+     * Opens the connection in the background if there is none, or checks that it still responds.
+     */
     synchronized void warm() {
         boolean busy = inFlight != null && !inFlight.isDone();
         if (!busy && !dialing) {
@@ -68,12 +80,12 @@ final class PauseConnection {
         }
     }
 
-    /** Leaves the console; the next pause dials again. */
+    /** Disconnects from the console. The next pause reconnects. */
     synchronized void leave() {
         drop();
     }
 
-    /** Leaves it for good: what is being dialled is closed, too. */
+    /** Disconnects permanently. A connection that is still being opened is closed too. */
     synchronized void close() {
         closed = true;
         drop();
@@ -117,8 +129,9 @@ final class PauseConnection {
     }
 
     /**
-     * Has the next one dial afresh: answers may be due here still. It is not closed now, because
-     * PgBouncer drops what it has not read by then.
+     * Makes the next pause use a new connection, because responses may still be pending on this
+     * one. This connection is not closed yet, because PgBouncer would discard the commands that it
+     * has not read.
      */
     private synchronized void spend() {
         spent = true;

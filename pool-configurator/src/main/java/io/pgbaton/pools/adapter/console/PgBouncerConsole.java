@@ -26,19 +26,22 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PgBouncer's admin console: one connection for statements that answer at once, and a few for
- * {@code PAUSE}, all kept open until PgBouncer is told to end. They count among its clients, so
- * there is never more than {@link #PAUSE_CONNECTIONS} and one. One statement a query, by the simple
- * protocol.
+ * A client for one PgBouncer's admin console. It uses one connection for commands that return
+ * immediately and a few for {@code PAUSE}, and keeps them open until PgBouncer shuts down. They
+ * count as PgBouncer clients, so there are never more than {@link #PAUSE_CONNECTIONS} plus one.
+ * Each query holds one statement and uses the simple query protocol.
  */
 public final class PgBouncerConsole implements Console {
 
     private static final Logger LOG = Logger.getLogger(PgBouncerConsole.class);
 
-    /** A console that answers does so within milliseconds. */
+    /** The timeout of a console command. A working console responds within milliseconds. */
     static final Duration STATEMENT = Duration.ofMillis(500);
 
-    /** Up to so many databases have a connection for their {@code PAUSE} each; more share them. */
+    /**
+     * The maximum number of connections for {@code PAUSE}. Up to this many databases get their own
+     * connection; more databases share them.
+     */
     private static final int PAUSE_CONNECTIONS = 4;
 
     private final NodeAddress address;
@@ -51,10 +54,12 @@ public final class PgBouncerConsole implements Console {
     private boolean versionTold;
 
     /**
-     * @param login of a user in {@code admin_users}
-     * @param pauseBound how long a {@code PAUSE} may go unanswered before its connection is given
-     *     up
-     * @param onLost called from any thread when the console's connection broke; must not block
+     * Creates a console client without connecting.
+     *
+     * @param login the login of a user in {@code admin_users}
+     * @param pauseBound how long a {@code PAUSE} may remain unanswered before its connection is
+     *     closed
+     * @param onLost called from any thread when the console connection is lost; must not block
      */
     public PgBouncerConsole(
             NodeAddress address,
@@ -155,8 +160,8 @@ public final class PgBouncerConsole implements Console {
     }
 
     /**
-     * {@code KILL_CLIENT} hits only the clients in question; where it is missing (before 1.24) all
-     * connections of the database go.
+     * Disconnects only the affected clients, with {@code KILL_CLIENT}. Before PgBouncer 1.24, which
+     * added that command, it closes all connections of the database.
      */
     @Override
     public void cut(String database, List<ServerConnection> servers) throws ConsoleFailure {
@@ -195,7 +200,10 @@ public final class PgBouncerConsole implements Console {
         }
     }
 
-    /** Whoever uses the console next is refused, and leaves those for pauses, too. */
+    /**
+     * Closes the console session if PgBouncer is shutting down. The next use of the console is then
+     * refused, which also closes the pause connections.
+     */
     private void leaveIfEnding(Session kept) {
         try {
             if (dialer.refused()) {
@@ -253,8 +261,10 @@ public final class PgBouncerConsole implements Console {
     }
 
     /**
-     * One of {@code stats_users} may look at everything, and would be refused the first order, when
-     * clients wait for it. The console itself is never paused: to resume it does nothing.
+     * Verifies that the console user has admin rights. A user in {@code stats_users} can read
+     * everything, and would otherwise fail only at the first admin command, while clients are
+     * waiting for it. The test resumes the console database, which has no effect because that is
+     * never paused.
      */
     private void requireOrders(Session fresh) throws NodeException {
         try {

@@ -1,4 +1,4 @@
-/** PgBouncer's admin console. */
+/** The client for PgBouncer's admin console. */
 @NullMarked
 package io.pgbaton.pools.adapter.console;
 

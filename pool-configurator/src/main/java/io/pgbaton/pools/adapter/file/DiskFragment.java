@@ -19,10 +19,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * A fragment in a folder: a temporary file in the same folder, fsync, rename; the look at the epoch
- * that stands there and the rename are one step under a {@link FragmentLock}. The file keeps its
- * owner's mode, or is readable by all at first: PgBouncer runs under another user, and no secret
- * stands in it.
+ * Stores PgBouncer's include file on disk. The file is replaced by writing a temporary file in the
+ * same directory, syncing it and renaming it. Checking the existing file's epoch and renaming are
+ * one atomic step under a {@link FragmentLock}. An existing file keeps its mode. A new one is
+ * world-readable, because PgBouncer runs as another user and the file contains no secrets.
  */
 public final class DiskFragment implements FragmentFile {
 
@@ -33,7 +33,9 @@ public final class DiskFragment implements FragmentFile {
     private final Path temporary;
 
     /**
-     * @param instance keeps the temporary files of two configurators apart
+     * Creates an accessor for the given include file.
+     *
+     * @param instance the configurator's name, which gives each configurator its own temporary file
      */
     public DiskFragment(Path file, String instance) {
         this.file = file;
@@ -84,11 +86,11 @@ public final class DiskFragment implements FragmentFile {
         try {
             Files.deleteIfExists(temporary);
         } catch (IOException e) {
-            // It is in nobody's way: the next replacement writes over it.
+            // A leftover temporary file is harmless: the next replacement overwrites it.
         }
     }
 
-    /** Writes the temporary file, down to the disk. */
+    /** Writes the temporary file and syncs it to disk. */
     private void write(String text) throws IOException {
         try (FileChannel channel =
                 FileChannel.open(
@@ -107,7 +109,9 @@ public final class DiskFragment implements FragmentFile {
         }
     }
 
-    /** Gives the temporary file the mode and, where we may, the owner of the one it replaces. */
+    /**
+     * Gives the temporary file the mode and, if permitted, the owner of the file that it replaces.
+     */
     private void adopt() throws IOException {
         PosixFileAttributeView view =
                 Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
@@ -124,7 +128,8 @@ public final class DiskFragment implements FragmentFile {
             view.setGroup(old.group());
             view.setOwner(old.owner());
         } catch (FileSystemException e) {
-            // Only root may give files away; a file of ours is as readable as the old one's mode.
+            // Only root may change a file's owner. Keep this service as the owner, with the old
+            // file's mode.
             view.setPermissions(old.permissions());
         }
     }

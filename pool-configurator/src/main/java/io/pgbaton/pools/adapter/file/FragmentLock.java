@@ -9,18 +9,21 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 /**
- * Keeps configurators of one host apart while a fragment is looked at and replaced, so that a late
- * one never renames a lower epoch over a higher (I7). The kernel frees it when its holder dies; the
- * lock file stays, since removing it would let two hold "the" lock.
+ * A file lock that serializes the configurators of one host while they check and replace an include
+ * file, so that a delayed configurator never overwrites a higher epoch with a lower one (I7). The
+ * kernel releases the lock when its holder dies. The lock file is never deleted, because two
+ * processes could then lock different files of the same name.
  */
 record FragmentLock(FileChannel channel) implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMillis(300);
 
     /**
-     * Takes the lock; held for as long as a rename takes, so waiting is short.
+     * Takes the lock. The wait is short, because the lock is held only for the duration of a
+     * rename.
      *
-     * @throws IOException when it is not free in time: the holder is frozen
+     * @throws IOException if the lock is not released in time, which means that its holder is
+     *     frozen
      */
     static FragmentLock take(Path file) throws IOException {
         Path path = file.resolveSibling("." + file.getFileName() + ".lock");
@@ -57,7 +60,7 @@ record FragmentLock(FileChannel channel) implements AutoCloseable {
         }
     }
 
-    /** Closing the channel frees the lock. */
+    /** Releases the lock by closing its channel. */
     @Override
     public void close() throws IOException {
         channel.close();

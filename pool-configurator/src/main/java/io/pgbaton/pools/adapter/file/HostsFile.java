@@ -104,7 +104,10 @@ public record HostsFile(Path file, Path system) {
         return text.toString();
     }
 
-    /** Resolvers merge all lines of a name, so the copy must not repeat pgbaton's names. */
+    /**
+     * Returns a line of the system's hosts file without the names that pgbaton manages, because
+     * resolvers merge all lines for a name.
+     */
     private static String without(Collection<HostEntry> entries, String line) {
         List<String> words = Arrays.asList(line.replaceFirst("#.*", "").strip().split("\\s+"));
         List<String> kept =

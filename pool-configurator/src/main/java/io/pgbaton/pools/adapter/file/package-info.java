@@ -1,4 +1,4 @@
-/** The fragment on disk. */
+/** The files that the configurator writes: PgBouncer's include file and the pools' hosts file. */
 @NullMarked
 package io.pgbaton.pools.adapter.file;
 

@@ -6,7 +6,10 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Ready once the store was read: from then on the service acts on what it declares. */
+/**
+ * The readiness check. The configurator is ready once it has read the clusters from etcd, and from
+ * then on applies their declared state.
+ */
 @Readiness
 @ApplicationScoped
 public class FeedLoaded implements HealthCheck {

@@ -8,7 +8,7 @@ import io.pgbaton.pools.reconcile.PoolIdentity;
 import io.pgbaton.pools.reconcile.PoolMeter;
 import java.time.Duration;
 
-/** A pool's numbers in Micrometer. */
+/** Records one pool's metrics in Micrometer. */
 public final class MeasuredPool implements PoolMeter {
 
     private final Timer turns;

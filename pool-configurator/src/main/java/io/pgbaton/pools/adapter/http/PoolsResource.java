@@ -8,7 +8,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 
-/** {@code GET /pools}: every pool as it was seen last. */
+/** Serves {@code GET /pools}, which returns the most recently observed status of every pool. */
 @Path("/pools")
 public class PoolsResource {
 

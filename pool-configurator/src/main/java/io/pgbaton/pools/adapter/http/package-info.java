@@ -1,4 +1,4 @@
-/** What the service tells over HTTP: pools, health, metrics. */
+/** The configurator's HTTP endpoints: pool status, health and metrics. */
 @NullMarked
 package io.pgbaton.pools.adapter.http;
 

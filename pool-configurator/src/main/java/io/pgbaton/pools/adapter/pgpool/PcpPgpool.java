@@ -25,14 +25,17 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pgpool-II. Each order has a conversation of its own, since PCP ends them all a second after an
- * order.
+ * Controls a pgpool-II through PCP. Each command uses a new PCP session, because pgpool closes all
+ * PCP sessions one second after a command.
  */
 public final class PcpPgpool implements Pgpool {
 
     private static final Logger LOG = Logger.getLogger(PcpPgpool.class);
 
-    /** Orders are noted at once; the rest is for a busy machine. */
+    /**
+     * The time limit for a PCP session. pgpool acknowledges commands immediately, so most of it is
+     * a margin for a busy machine.
+     */
     private static final Duration CONVERSATION = Duration.ofSeconds(2);
 
     private final NodeAddress pcp;
@@ -45,10 +48,13 @@ public final class PcpPgpool implements Pgpool {
     private boolean watchdog;
 
     /**
-     * @param pcp where PCP listens
-     * @param user of pcp.conf
-     * @param nodes of the cluster
-     * @param addresses the numeric addresses of a host; empty when it does not resolve
+     * Creates a client without connecting.
+     *
+     * @param pcp the address at which PCP listens
+     * @param user a user from pcp.conf
+     * @param nodes the cluster's nodes
+     * @param addresses returns the numeric addresses of a host, or an empty set if the name does
+     *     not resolve
      */
     public PcpPgpool(
             NodeAddress pcp,
@@ -179,7 +185,7 @@ public final class PcpPgpool implements Pgpool {
         }
     }
 
-    /** What one conversation is for. */
+    /** The requests to run in one PCP session. */
     @FunctionalInterface
     private interface Question<T> {
         T put(Pcp talk) throws PcpFailure;

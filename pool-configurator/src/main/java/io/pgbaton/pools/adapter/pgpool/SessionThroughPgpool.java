@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jboss.logging.Logger;
 
-/** Asks, as a new client of a pgpool, which node it reaches. */
+/** Connects through pgpool-II as a new client, to find out which node pgpool routes to. */
 public final class SessionThroughPgpool {
 
     private static final Logger LOG = Logger.getLogger(SessionThroughPgpool.class);
@@ -25,8 +25,9 @@ public final class SessionThroughPgpool {
     private static final Duration STATEMENT = Duration.ofSeconds(1);
 
     /**
-     * The comment keeps pgpool from sending it to a standby (pgpool-II manual, "Load Balancing"). A
-     * node without a row streams to nobody.
+     * Returns the query that describes the node reached. Its leading SQL comment stops pgpool from
+     * sending it to a standby (pgpool-II manual, "Load Balancing"). A node with no streaming row in
+     * {@code pg_stat_replication} has no standbys.
      */
     private static String where(String identified) {
         return """
@@ -44,7 +45,9 @@ public final class SessionThroughPgpool {
     private boolean versionTold;
 
     /**
-     * @param address where pgpool's clients connect
+     * Creates an instance without connecting.
+     *
+     * @param address the address at which pgpool accepts clients
      */
     public SessionThroughPgpool(NodeDialer dialer, NodeAddress address, Login login) {
         this.dialer = dialer;
@@ -52,7 +55,7 @@ public final class SessionThroughPgpool {
         this.login = login;
     }
 
-    /** What a session that is opened now reaches. */
+    /** Opens a new session through pgpool, and returns the node that it reaches. */
     ReachedNode reached(Target target) throws ConsoleFailure {
         Session session = open();
         try {
@@ -66,7 +69,7 @@ public final class SessionThroughPgpool {
         }
     }
 
-    /** The nodes that stream from the target, which is asked itself. */
+    /** Returns the nodes that stream from the target, by querying the target directly. */
     Set<String> standbysOf(Target target) throws ConsoleFailure {
         try {
             return directly(target).streaming();

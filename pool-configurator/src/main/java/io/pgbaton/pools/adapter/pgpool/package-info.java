@@ -1,4 +1,4 @@
-/** pgpool-II by PCP, and by SQL through it. */
+/** Access to pgpool-II, through PCP and through SQL sessions that pgpool routes. */
 @NullMarked
 package io.pgbaton.pools.adapter.pgpool;
 

@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The claim in the store, guarded by its mod revision. One that has not changed for a while, by the
- * clock of whoever looks, may be taken over: its owner is gone, or has nothing left to order.
+ * Stores the claim on a pool in etcd, guarded by the key's mod revision. A claim may be taken over
+ * if it has not changed for five seconds, by the reader's own clock: its owner has then either
+ * stopped or has no more commands to send.
  */
 public final class StoredClaim implements PoolClaim {
 
@@ -28,7 +29,9 @@ public final class StoredClaim implements PoolClaim {
     private long knownSince;
 
     /**
-     * @param instance who claims
+     * Creates an accessor for one pool's claim.
+     *
+     * @param instance the name of this configurator
      */
     public StoredClaim(Store store, Key<ClaimedPool> key, String instance) {
         this.store = store;
@@ -36,7 +39,10 @@ public final class StoredClaim implements PoolClaim {
         this.instance = instance;
     }
 
-    /** Not while the store is away: another one may be at it. */
+    /**
+     * Claims the pool for an epoch. Returns false while etcd is unreachable, because another
+     * configurator may hold the claim.
+     */
     @Override
     public boolean mine(Epoch epoch) {
         try {

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The record in the store, guarded by its mod revision. */
+/** Stores a pool's applied epoch in etcd, guarded by the key's mod revision. */
 public final class StoredEpochs implements AppliedEpochs {
 
     private final Store store;
@@ -20,7 +20,9 @@ public final class StoredEpochs implements AppliedEpochs {
     private final String instance;
 
     /**
-     * @param instance who writes, for people to read
+     * Creates an accessor for one pool's applied epoch.
+     *
+     * @param instance the name of this configurator, recorded for information only
      */
     public StoredEpochs(Store store, Key<AppliedPool> key, String instance) {
         this.store = store;
@@ -48,7 +50,11 @@ public final class StoredEpochs implements AppliedEpochs {
         }
     }
 
-    /** Within an epoch a pool moves where the cluster file leads it through another one. */
+    /**
+     * Returns whether the stored record makes recording the target unnecessary. The address is
+     * compared too, because it changes within an epoch if the cluster file starts routing the pool
+     * through another pool.
+     */
     private static boolean covers(AppliedPool applied, Target target) {
         int above = applied.epoch().compareTo(target.epoch());
         return above > 0 || above == 0 && applied.target().equals(target.endpoint());

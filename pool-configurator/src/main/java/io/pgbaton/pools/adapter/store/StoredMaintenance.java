@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The record in the store. Whoever writes last has looked last: two see the same pool. */
+/**
+ * Stores a pool's manually paused databases or detached standbys in etcd. The last writer wins: all
+ * configurators observe the same pool, so the last writer has the latest information.
+ */
 public final class StoredMaintenance implements Maintenance {
 
     private final Store store;
@@ -20,7 +23,9 @@ public final class StoredMaintenance implements Maintenance {
     private final String instance;
 
     /**
-     * @param instance who writes, for people to read
+     * Creates an accessor for one pool's maintenance record.
+     *
+     * @param instance the name of this configurator, recorded for information only
      */
     public StoredMaintenance(Store store, Key<ByHand> key, String instance) {
         this.store = store;

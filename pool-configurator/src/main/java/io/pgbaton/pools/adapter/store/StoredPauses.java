@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The record in the store, never of a lower epoch than one that stands there. Clients wait while it
- * is written: it is tried with the revision that was known last, and read only where that is stale.
- * One call at a time.
+ * Records in etcd that a pool is paused for an epoch, and never replaces the record with a lower
+ * epoch. Because clients are waiting during the write, it is first tried with the last known
+ * revision, and the key is read only if that revision is stale. Calls must not overlap.
  */
 public final class StoredPauses implements PauseRecord {
 
@@ -25,7 +25,9 @@ public final class StoredPauses implements PauseRecord {
     private long known;
 
     /**
-     * @param instance who writes, for people to read
+     * Creates an accessor for one pool's pause record.
+     *
+     * @param instance the name of this configurator, recorded for information only
      */
     public StoredPauses(Store store, Key<PausedPool> key, String instance) {
         this.store = store;

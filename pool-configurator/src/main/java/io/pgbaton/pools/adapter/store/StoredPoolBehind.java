@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The record of the pool behind; looked at each second, since clients may be waiting. */
+/**
+ * Follows, in etcd, the applied epoch of the pool through which another pool routes. The record is
+ * also polled every second, because clients may be waiting for it.
+ */
 public final class StoredPoolBehind implements PoolBehind {
 
     private static final Duration LOOK = Duration.ofSeconds(1);

@@ -1,4 +1,4 @@
-/** The record of applied epochs in the store. */
+/** The configurator's records in etcd: applied epochs, pauses, claims and manual changes. */
 @NullMarked
 package io.pgbaton.pools.adapter.store;
 

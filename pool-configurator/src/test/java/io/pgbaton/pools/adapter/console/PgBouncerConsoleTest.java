@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 
 class PgBouncerConsoleTest {
 
-    /** Otherwise it comes out when the primary is dead, and clients wait. */
+    /**
+     * Otherwise the missing admin rights would be noticed only during a failover, while clients are
+     * waiting.
+     */
     @Test
     void shouldTellAtOnceThatItsUserMayOnlyLook() {
         // Given
@@ -32,7 +35,10 @@ class PgBouncerConsoleTest {
         assertThat(console("database pgbouncer is not paused").databases()).isEmpty();
     }
 
-    /** What PgBouncer answers to an order that does nothing. */
+    /**
+     * Returns a console whose PgBouncer answers the no-op {@code RESUME} command with the given
+     * error.
+     */
     private static PgBouncerConsole console(String answer) {
         return new PgBouncerConsole(
                 new NodeAddress("rw", "10.0.0.21", 6432),

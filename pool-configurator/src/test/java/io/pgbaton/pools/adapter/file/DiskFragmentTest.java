@@ -92,7 +92,7 @@ class DiskFragmentTest {
 
     @Test
     void shouldKeepTheOldFileAndSayWhatToDoWhenItCannotWrite() throws Exception {
-        // Given: a folder stands where the temporary file would go
+        // Given: a directory exists at the path of the temporary file
         Path file = folder.resolve("pools.ini");
         DiskFragment disk = new DiskFragment(file, "a");
         disk.replace(fragment(1));
