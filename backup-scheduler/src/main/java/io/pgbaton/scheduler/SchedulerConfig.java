@@ -7,31 +7,41 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The backup-scheduler's settings. Everything about the backups themselves is in the cluster file.
+ * Settings of the backup-scheduler process. The backups themselves are configured in the cluster
+ * file.
  */
 @ConfigMapping(prefix = "pgbaton")
 public interface SchedulerConfig {
 
-    /** This process's name in records and events; unique among the schedulers. */
+    /**
+     * Returns the name of this process in records and events. It must be unique among the
+     * schedulers.
+     */
     @WithDefault("scheduler-1")
     String instance();
 
-    /** Where etcd is. */
+    /** Returns the connection settings for etcd. */
     Etcd etcd();
 
-    /** How backups are proved. */
+    /** Returns the settings for restore drills. */
     Drill drill();
 
-    /** See {@link #etcd}. */
+    /** Connection settings for etcd; see {@link #etcd}. */
     interface Etcd extends EtcdSettings {
-        /** {@code http://host:port} of every member, separated by commas. */
+        /**
+         * Returns the {@code http://host:port} address of every etcd member, configured as a
+         * comma-separated list.
+         */
         @WithDefault("http://127.0.0.1:2379")
         List<String> endpoints();
     }
 
-    /** See {@link #drill}. */
+    /** Settings for restore drills; see {@link #drill}. */
     interface Drill {
-        /** Where a copy of a whole cluster has room; it is removed at the drill's end. */
+        /**
+         * Returns the directory in which a drill restores its copy. It needs free space for the
+         * whole cluster. The copy is deleted when the drill ends.
+         */
         @WithDefault("/var/tmp/pgbaton-drills")
         Path folder();
     }

@@ -5,7 +5,10 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Liveness;
 
-/** Whether the process is alive; it is not asked for more than itself. */
+/**
+ * Liveness check of the backup-scheduler. Reports only that the process is running, and checks no
+ * dependency.
+ */
 @Liveness
 @ApplicationScoped
 class SchedulerHealth implements HealthCheck {

@@ -31,7 +31,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wires the service: the store's feed in, an election for each cluster with backups, events out.
+ * Assembles the backup-scheduler: watches the cluster state in etcd, joins a leader election for
+ * each cluster that has backups configured, and publishes events to Kafka.
  */
 @ApplicationScoped
 public class SchedulerService {
@@ -87,7 +88,7 @@ public class SchedulerService {
         }
     }
 
-    /** Whether the store was read at least once. */
+    /** Returns whether the cluster state has been read from etcd at least once. */
     boolean loaded() {
         ClusterFeed views = feed;
         return views != null && views.loaded();

@@ -5,7 +5,10 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Whether the store was read: only then it is known which clusters have backups. */
+/**
+ * Readiness check that passes once etcd has been read. Until then the scheduler does not know which
+ * clusters have backups configured.
+ */
 @Readiness
 @ApplicationScoped
 class StoreReadiness implements HealthCheck {

@@ -1,4 +1,7 @@
-/** The service: backups by schedule, and drills that prove them. */
+/**
+ * The backup-scheduler service, which takes scheduled backups and verifies them with restore
+ * drills.
+ */
 @NullMarked
 package io.pgbaton.scheduler;
 

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What nodes lack to archive once they are primary; a DBA gives it to them. */
+/**
+ * Checks the settings and privileges that a node needs to archive WAL when it is the primary. A DBA
+ * must correct any that are missing.
+ */
 public final class ArchiveNeeds {
 
     private static final String SETTINGS =
@@ -24,15 +27,16 @@ public final class ArchiveNeeds {
                      and has_function_privilege('pg_switch_wal()', 'execute') as granted
             """;
 
-    /** How a cluster's nodes are restarted. */
+    /** The command that restarts a cluster's nodes, for use in messages. */
     public static final String RESTART = "pgbaton restart";
 
     private ArchiveNeeds() {}
 
     /**
-     * A line for each node and thing; empty where none lacks anything.
+     * Returns one line for each unmet archiving requirement of each node, or an empty list if all
+     * are met.
      *
-     * @param spec one with backups
+     * @param spec a cluster with backups configured
      */
     public static List<String> of(NodeDialer dialer, ClusterSpec spec, Duration timeout) {
         String program = program(spec);
@@ -50,10 +54,11 @@ public final class ArchiveNeeds {
     }
 
     /**
-     * Looks whether a primary archives at all: otherwise a backup of it cannot be restored.
+     * Checks that the primary is configured to archive WAL. Without archiving, a backup of it could
+     * not be restored.
      *
-     * @param spec one with backups
-     * @throws BackupTrouble where it does not, or does not answer
+     * @param spec a cluster with backups configured
+     * @throws BackupTrouble if the primary does not archive or does not respond
      */
     public static void require(
             NodeDialer dialer, ClusterSpec spec, String primary, Duration timeout) {
@@ -70,9 +75,10 @@ public final class ArchiveNeeds {
     }
 
     /**
-     * Why a primary archives nothing at all, and what to do; null where it does archive.
+     * Returns the setting that prevents the primary from archiving and how to correct it, or null
+     * if archiving is configured.
      *
-     * @param restart how it is restarted
+     * @param restart the instruction for restarting the node, included in the message
      */
     static @Nullable String hindrance(
             Session session, ClusterSpec spec, String primary, String restart, Duration timeout)
@@ -88,13 +94,13 @@ public final class ArchiveNeeds {
                         .formatted(primary, program);
     }
 
-    /** What the answer of one node lacks. */
+    /** Returns the unmet archiving requirements in one node's settings. */
     private static List<String> of(Rows settings, String program) {
         List<String> needs = new ArrayList<>();
         if (is(settings, "waits") || !"on".equals(settings.get(0, "mode"))) {
             needs.add(mode(settings, "", RESTART));
         }
-        // While it is off, PostgreSQL does not show the command.
+        // While archive_mode is off, PostgreSQL does not show archive_command.
         if (!off(settings) && !runs(settings, program)) {
             needs.add(
                     "archive_command does not run "
@@ -117,7 +123,7 @@ public final class ArchiveNeeds {
         return BackupTool.of(Objects.requireNonNull(spec.backup())).program();
     }
 
-    /** What is to be done about {@code archive_mode}. */
+    /** Returns instructions for enabling {@code archive_mode}. */
     private static String mode(Rows settings, String where, String restart) {
         return (is(settings, "waits")
                         ? "archive_mode waits for a restart" + where + ": "
@@ -129,7 +135,9 @@ public final class ArchiveNeeds {
         return "off".equals(settings.get(0, "mode"));
     }
 
-    /** Whether {@code archive_command} is the one that backups need. */
+    /**
+     * Returns whether {@code archive_command} runs the backup tool through {@code pgbaton-archive}.
+     */
     private static boolean runs(Rows settings, String program) {
         String command = String.valueOf(settings.get(0, "command"));
         return command.contains("pgbaton-archive") && command.contains(program);

@@ -8,15 +8,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The segments that a repository has of one line of a cluster's log. What was written past the
- * point where a timeline was left is not of the line.
+ * The WAL segments in a repository that belong to one timeline history. Segments written on an old
+ * timeline after the cluster switched away from it are excluded.
  *
- * <p>A segment's name is its timeline, and the upper and lower part of its number, eight
+ * <p>A segment's name consists of its timeline and the high and low parts of its number, eight
  * hexadecimal digits each (PostgreSQL, xlog_internal.h, XLogFileName).
  *
- * @param line the sealed timeline with its history
- * @param segmentSize in bytes
- * @param files of those that it has, by their numbers
+ * @param line the sealed timeline and its history
+ * @param segmentSize the WAL segment size in bytes
+ * @param files the repository's file for each segment, by segment number
  */
 public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long, String> files) {
 
@@ -25,11 +25,11 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
     private static final int NUMBER_DIGITS = 16;
 
     /**
-     * Sorts out those of the line.
+     * Selects the segments that belong to a timeline history.
      *
-     * @param segments all, of whichever timeline, each with its file
-     * @param line the sealed timeline with its history
-     * @param segmentSize in bytes
+     * @param segments the repository's file for each segment name, on all timelines
+     * @param line the sealed timeline and its history
+     * @param segmentSize the WAL segment size in bytes
      */
     public static ArchivedWal of(
             Map<String, String> segments, TimelineHistory line, long segmentSize) {
@@ -46,9 +46,10 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
     }
 
     /**
-     * Why a segment that the repository does not have is a hole in the log, and not its end.
+     * Returns an error message if a segment that is absent from the repository is a gap in the WAL
+     * rather than its end.
      *
-     * @param segment that was asked for, of any timeline
+     * @param segment the requested segment, on any timeline
      */
     public Optional<String> hole(String segment) {
         long number = number(segment);
@@ -58,9 +59,11 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
     }
 
     /**
-     * Why a recovery has not read all.
+     * Returns an error message if recovery stopped before the end of the archived WAL, which
+     * indicates a damaged segment.
      *
-     * @param last the last segment that it asked for; at the log's end that is the one after it
+     * @param last the last segment that recovery requested; after a complete replay, this is the
+     *     one after the end of the WAL
      */
     Optional<String> brokenAt(String last) {
         return files.tailMap(number(last) + 1).isEmpty()
@@ -72,12 +75,12 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
                                 + name(files.lastKey()));
     }
 
-    /** Whether a segment is later in the log than another. */
+    /** Returns whether a segment comes later in the WAL than another. */
     boolean follows(String segment, String other) {
         return number(segment) > number(other);
     }
 
-    /** Says that a hole is there. */
+    /** Returns the error message for a missing segment. */
     public String missing(String segment) {
         return "WAL segment "
                 + segment
@@ -85,41 +88,44 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
                 + (files.isEmpty() ? "" : ", which has later ones up to " + name(files.lastKey()));
     }
 
-    /** The files from a position on, by the names of their segments. */
+    /** Returns the files from a WAL position onward, by segment name. */
     SortedMap<String, String> since(Lsn from) {
         SortedMap<String, String> since = new TreeMap<>();
         files.tailMap(number(from)).forEach((number, file) -> since.put(name(number), file));
         return since;
     }
 
-    /** The first that is missing from one position to another; empty where all are there. */
+    /** Returns the first missing segment between two WAL positions, or empty if none is missing. */
     public Optional<String> missing(Lsn from, Lsn to) {
         return missing(number(from), number(to));
     }
 
     /**
-     * The first that is missing from a position on.
+     * Returns the first missing segment from a WAL position onward.
      *
-     * @param sent the last that the primary has archived, or thinks so
+     * @param sent the last segment that the primary reports as archived
      */
     public Optional<String> missing(Lsn from, String sent) {
         long last = files.isEmpty() ? 0 : files.lastKey();
         return missing(number(from), Math.max(last, number(sent)));
     }
 
-    /** The first segment from a position on that is missing although a later one is there. */
+    /**
+     * Returns the first segment from a WAL position onward that is missing although a later one
+     * exists.
+     */
     Optional<String> firstGap(Lsn from) {
         return files.tailMap(number(from)).isEmpty()
                 ? Optional.empty()
                 : missing(number(from), files.lastKey());
     }
 
-    /** The name of the last segment; there must be one. */
+    /** Returns the name of the last segment. There must be at least one. */
     String newest() {
         return name(files.lastKey());
     }
 
-    /** Without the segments that are later than this one. */
+    /** Returns a view that omits the segments after the given one. */
     ArchivedWal upTo(String segment) {
         return new ArchivedWal(line, segmentSize, files.headMap(number(segment) + 1));
     }
@@ -135,7 +141,10 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
         return expected > last ? Optional.empty() : Optional.of(name(expected));
     }
 
-    /** Recovery reads each number on the newest timeline that had begun by then. */
+    /**
+     * Returns the segment name for a number. Recovery reads each segment from the newest timeline
+     * that had started by then.
+     */
     private String name(long number) {
         int timeline = line.timeline();
         for (TimelineHistory.Switch left : line.switches()) {

@@ -10,11 +10,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a primary's archiver fares.
+ * The state of a primary's WAL archiver.
  *
- * @param hindrance why it archives nothing at all, and what to do; null: it does archive
- * @param refused the file that it could not archive last, and has not since; null: none
- * @param command what it archives by
+ * @param hindrance the setting that prevents all archiving and how to correct it, or null if
+ *     archiving is configured
+ * @param refused the WAL file of the latest archiving attempt if that attempt failed, otherwise
+ *     null
+ * @param command the node's {@code archive_command}
  */
 public record ArchiverState(@Nullable String hindrance, @Nullable String refused, String command) {
 
@@ -27,10 +29,11 @@ public record ArchiverState(@Nullable String hindrance, @Nullable String refused
             """;
 
     /**
-     * Asks the node; empty where it does not answer, which is for others to tell.
+     * Queries a node's archiver. Returns empty if the node does not respond, which other components
+     * report.
      *
-     * @param spec one with backups
-     * @param restart how it is restarted
+     * @param spec a cluster with backups configured
+     * @param restart the instruction for restarting the node, included in messages
      */
     public static Optional<ArchiverState> ask(
             NodeDialer dialer, ClusterSpec spec, String node, String restart, Duration timeout) {
@@ -48,7 +51,9 @@ public record ArchiverState(@Nullable String hindrance, @Nullable String refused
         }
     }
 
-    /** This state, with a reason why what the node archives is of no use. */
+    /**
+     * Returns a copy of this state with a reason why the WAL that the node archives is unusable.
+     */
     public ArchiverState hinderedBy(String why) {
         return new ArchiverState(why, refused, command);
     }

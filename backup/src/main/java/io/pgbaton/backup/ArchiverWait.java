@@ -33,7 +33,9 @@ public final class ArchiverWait implements Restore.Archiver {
     private final LongSupplier nanos;
 
     /**
-     * @param timeout for each answer of the primary
+     * Creates a wait on the given primary's archiver.
+     *
+     * @param timeout the timeout for each response from the primary
      */
     public ArchiverWait(NodeDialer dialer, ClusterSpec spec, String primary, Duration timeout) {
         this(dialer, spec, primary, timeout, System::nanoTime);

@@ -6,31 +6,36 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the backups of one repository need of each other: an incremental one has only what is new
- * since its base, which may be incremental itself.
+ * The dependencies between the backups in one repository. An incremental backup contains only the
+ * changes since its base, which may itself be incremental.
  */
 public final class BackupChains {
 
     private final Map<String, TakenBackup> backups = new HashMap<>();
 
     /**
-     * @param backups all that the repository has
+     * Indexes the backups by label.
+     *
+     * @param backups all backups in the repository
      */
     public BackupChains(List<TakenBackup> backups) {
         backups.forEach(backup -> this.backups.put(backup.label(), backup));
     }
 
-    /** Whether all that it needs is there. */
+    /** Returns whether all backups that the given one depends on exist. */
     public boolean complete(TakenBackup backup) {
         return !of(backup).isEmpty();
     }
 
-    /** Whether all that it needs is there, and has no damaged page. */
+    /** Returns whether all backups in the given one's chain exist and have no damaged pages. */
     public boolean sound(TakenBackup backup) {
         return complete(backup) && of(backup).stream().allMatch(TakenBackup::sound);
     }
 
-    /** The backup and all that it needs, back to the full one; empty where one has gone. */
+    /**
+     * Returns the backup and all that it depends on, back to the full backup, or an empty list if
+     * one of them is missing.
+     */
     List<TakenBackup> of(TakenBackup backup) {
         List<TakenBackup> chain = new ArrayList<>(List.of(backup));
         for (String base = backup.base(); base != null; base = chain.getLast().base()) {

@@ -8,12 +8,12 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What takes backups of a cluster, and reads them on this host. Each method throws {@link
- * BackupTrouble} where the tool fails.
+ * A backup tool (pgBackRest or WAL-G) that takes and restores a cluster's backups on this host.
+ * Every method throws {@link BackupTrouble} if the tool fails.
  */
 public interface BackupTool {
 
-    /** The one that a cluster's file names. */
+    /** Returns the tool that the cluster file specifies. */
     static BackupTool of(Backup backup) {
         return switch (backup.engine()) {
             case PGBACKREST -> new PgBackRest(backup);
@@ -22,80 +22,91 @@ public interface BackupTool {
     }
 
     /**
-     * A tool for each repository that it is configured with, the first one first. Each gets backups
-     * of its own, and the nodes send the log to all.
+     * Returns one tool for each configured repository, in order. Each repository gets its own
+     * backups, and the nodes archive WAL to all of them.
      */
     default List<BackupTool> repositories() {
         return List.of(this);
     }
 
-    /** Tells this repository from others of the same configuration; empty where there are none. */
+    /**
+     * Returns the name that distinguishes this repository from the others in the configuration, or
+     * an empty string if it is the only one.
+     */
     default String repository() {
         return "";
     }
 
-    /** The program that the nodes' {@code archive_command} has to run. */
+    /** Returns the program that the nodes' {@code archive_command} must run. */
     String program();
 
-    /** Looks whether it can work on this host at all; the trouble says what is missing. */
+    /**
+     * Checks that the tool is installed and configured on this host. The exception names what is
+     * missing.
+     */
     void check();
 
-    /** Prepares the repository for this cluster's WAL, where that is needed and was not done. */
+    /**
+     * Prepares the repository to receive this cluster's WAL, if the tool requires that and it has
+     * not been done.
+     */
     void prepare(PrimaryServer primary);
 
     /**
-     * Prepares the repository for the WAL of a new database. In its place may be the log of an
-     * earlier one, that of a major upgrade which was taken back: without a backup that is of no
-     * use, and in nobody's way.
+     * Prepares the repository to receive the WAL of a new database. The location may still hold WAL
+     * from a major upgrade that was rolled back. Without a backup that WAL is useless, and does not
+     * prevent reusing the location.
      */
     default void prepareAnew(PrimaryServer primary) {
         prepare(primary);
     }
 
     /**
-     * Takes a backup; returns once the log that it needs is in the repository as well. Nothing is
-     * removed for it.
+     * Takes a backup, and returns once the WAL that it needs is also in the repository. Does not
+     * expire older backups.
      *
-     * @param standby whose files are copied; null: the primary's
-     * @param incremental whether it has only what is new since the newest one, which has to be
-     *     {@linkplain Repository#hasBase of use} for that
-     * @throws DamagedPages where the tool finds some, and keeps no backup of them
-     * @throws StandbyTrouble where it cannot begin at the standby
+     * @param standby the standby whose files are copied, or null to copy the primary's
+     * @param incremental whether to store only the changes since the newest backup, which must be
+     *     {@linkplain Repository#hasBase usable as a base}
+     * @throws DamagedPages if the tool finds damaged pages and therefore keeps no backup
+     * @throws StandbyTrouble if the backup cannot start on the standby
      */
     void take(PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental);
 
-    /** Removes all that is older than a full backup, and the log before it. */
+    /** Deletes all backups and WAL that are older than the given full backup. */
     void removeBefore(TakenBackup oldest);
 
-    /** The backups in the repository, the oldest first. */
+    /** Returns the backups in the repository, oldest first. */
     List<TakenBackup> list();
 
-    /** The files with damaged pages of a backup that is not sound. */
+    /** Returns the files of a backup that contain damaged pages. */
     List<String> damaged(TakenBackup backup);
 
-    /** The numbers of the tablespaces that a backup has. */
+    /** Returns the OIDs of the tablespaces in a backup. */
     Set<String> tablespaces(TakenBackup backup);
 
-    /** The WAL segments in the repository, of whichever timeline, each with its file there. */
+    /** Returns the repository's file for each WAL segment name, on all timelines. */
     SortedMap<String, String> segments();
 
-    /** Reads a segment's file from one end to the other, and says whether it is sound. */
+    /** Reads a WAL segment's file completely, and returns whether it is intact. */
     boolean intact(String file);
 
     /**
-     * Writes a backup's files into a folder, and nothing else anywhere.
+     * Restores a backup's files into a data directory. Writes nothing outside the given
+     * directories.
      *
-     * @param tablespaces a folder where those go, each into one of its name
-     * @param again whether the folder has an older copy, or a part of one, which is replaced
+     * @param tablespaces the directory that receives the tablespaces, each in its own subdirectory
+     * @param again whether the directory contains an earlier complete or partial copy, which is
+     *     replaced
      */
     void restore(String label, Path data, Path tablespaces, boolean again);
 
     /**
-     * Fetches a segment or a history file.
+     * Fetches a WAL segment or a timeline history file from the repository.
      *
-     * @param data the copy's data directory
-     * @return whether the repository has it
-     * @throws DamagedFile where it has, and the file is damaged
+     * @param data the data directory of the restored copy
+     * @return whether the repository has the file
+     * @throws DamagedFile if the file exists but is damaged
      */
     boolean fetch(String file, Path data, Path to);
 }

@@ -1,6 +1,9 @@
 package io.pgbaton.backup;
 
-/** Why a backup, a restore or a drill failed: what, where, and what to do. */
+/**
+ * Thrown when a backup, restore or drill fails. The message says what failed, where, and what to
+ * do.
+ */
 public class BackupTrouble extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -18,21 +18,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * A folder for a copy that nobody is to keep, removed at the end. It is new each time, and has a
- * mark with its path that this process holds locked: so a folder with a mark that is free was left
- * by a process that was killed, and is removed before. Nothing else is.
+ * A new temporary directory for a drill's restored copy, deleted on close.
+ *
+ * <p>The directory contains a marker file that records its path and that this process keeps locked.
+ * A directory with an unlocked marker file was therefore left by a killed process, and is deleted
+ * before a new one is created. No other directory is deleted.
  */
 public final class CopyFolder implements AutoCloseable {
 
     private static final String PREFIX = "pgbaton-drill-";
     private static final String MARK = "pgbaton-drill";
 
-    /** Of a path, in bytes (limits.h). */
+    /** The maximum length of a path in bytes (limits.h). */
     private static final int LONGEST = 4096;
 
     /**
-     * This process' own. Their marks are not looked at: whoever closes a file gives up all locks
-     * that its process has on it (fcntl(2)).
+     * The directories that this process is using. Their marker files must not be opened again,
+     * because closing a file releases all of the process's locks on it (fcntl(2)).
      */
     private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
 
@@ -45,13 +47,13 @@ public final class CopyFolder implements AutoCloseable {
     }
 
     /**
-     * Makes one.
+     * Creates a temporary directory, after deleting those that killed processes left behind.
      *
-     * @param parent has whatever it has
+     * @param parent the parent directory, whose other contents are left untouched
      */
     public static CopyFolder in(Path parent) {
         try {
-            // A copy is kept from writing to any other path, so this must be the disk's own.
+            // Resolve symbolic links: an isolated copy can write only to the real path.
             Path real = Files.createDirectories(parent).toRealPath();
             removeLeft(real);
             Path folder = CopyOwner.folder(Files.createTempDirectory(real, PREFIX));
@@ -95,17 +97,18 @@ public final class CopyFolder implements AutoCloseable {
                         new String(
                                 Channels.newInputStream(mark).readNBytes(LONGEST),
                                 StandardCharsets.UTF_8);
-                // One of an earlier version is empty; one that was copied has another place.
+                // Earlier versions wrote an empty marker file. The marker file of a copied
+                // directory names another path.
                 if (lock != null && List.of("", folder.toString()).contains(place)) {
                     remove(folder);
                 }
             } catch (NoSuchFileException | AccessDeniedException e) {
-                // None of ours, or one that is in use.
+                // Not a drill directory of ours, or one that is still in use.
             }
         }
     }
 
-    /** Where the copy's data go. */
+    /** Returns the path of the copy's data directory. */
     public Path data() {
         return folder.resolve("data");
     }

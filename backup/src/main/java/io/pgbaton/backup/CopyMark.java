@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A file in a restored copy, which says that another restore may replace it, and what it has in its
- * folder: whatever somebody has put there besides is not replaced.
+ * A marker file that identifies a directory as a restored copy, which a later restore may replace.
+ * The file lists the directory's contents, so that files added by a user are never overwritten.
  */
 public final class CopyMark {
 
@@ -21,7 +21,7 @@ public final class CopyMark {
     private static final String TITLE = "A copy that pgbaton restore has made. It has:";
     private static final String PLACE = "Its place: ";
 
-    /** What appears in a copy that is opened. */
+    /** Matches the files that are created when a copy is configured and started. */
     private static final Pattern OPENED =
             Pattern.compile(
                     "pgbaton-.*|(postgresql(\\.auto)?|pg_(hba|ident))\\.conf(\\.cluster)?"
@@ -34,7 +34,7 @@ public final class CopyMark {
         return Files.exists(folder.resolve(NAME));
     }
 
-    /** Everything that is there now is the copy's. */
+    /** Writes the marker file, recording the directory's current contents as part of the copy. */
     static void put(Path folder) {
         Path mark = folder.resolve(NAME);
         try {
@@ -48,8 +48,8 @@ public final class CopyMark {
     }
 
     /**
-     * Something in a marked folder that no restore has put there; the folder itself where somebody
-     * has copied or moved it there, since the mark comes along.
+     * Returns an entry of a marked directory that no restore created. Returns the directory itself
+     * if it was copied or moved, together with its marker file, from another path.
      */
     static Optional<Path> foreign(Path folder) {
         try {
@@ -59,7 +59,7 @@ public final class CopyMark {
                 return Optional.of(folder);
             }
             if (!lines.contains(TITLE)) {
-                // Of an earlier version, which did not write down what there was.
+                // Written by an earlier version, which did not list the contents.
                 return Optional.empty();
             }
             Set<String> known = new HashSet<>(lines);
@@ -78,7 +78,10 @@ public final class CopyMark {
         }
     }
 
-    /** A copy became a cluster's node: whoever restores into its folder by mistake is refused. */
+    /**
+     * Deletes the marker file when a copy becomes a cluster node, so that an accidental restore
+     * into its directory is refused.
+     */
     public static void remove(Path data) throws IOException {
         Files.deleteIfExists(data.resolve(NAME));
     }

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whom a copy belongs to: this process' own user, or, where that is root, the system's user {@code
- * postgres}, since PostgreSQL does not run as root.
+ * The operating system user that owns a restored copy: the user of this process, or {@code
+ * postgres} if this process runs as root, because PostgreSQL refuses to run as root.
  */
 public final class CopyOwner {
 
@@ -19,12 +19,12 @@ public final class CopyOwner {
 
     private CopyOwner() {}
 
-    /** Whether this process is root. */
+    /** Returns whether this process runs as root. */
     static boolean root() {
         return "root".equals(System.getProperty("user.name"));
     }
 
-    /** The command that runs these words as the owner. */
+    /** Returns a command line that runs the given command as the copy's owner. */
     static List<String> words(List<String> words) {
         if (!root()) {
             return words;
@@ -42,9 +42,10 @@ public final class CopyOwner {
     }
 
     /**
-     * Makes a folder of the owner's, of mode 0700, with those above it that are missing.
+     * Creates a directory with mode 0700 that belongs to the copy's owner, and any missing parent
+     * directories.
      *
-     * @throws BackupTrouble where it cannot be made
+     * @throws BackupTrouble if the directory cannot be created
      */
     public static Path folder(Path folder) {
         try {
@@ -63,7 +64,7 @@ public final class CopyOwner {
         }
     }
 
-    /** Gives a file to the owner. */
+    /** Changes a file's owner to the copy's owner. */
     static void take(Path file) throws IOException {
         if (root()) {
             UserPrincipal owner =

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads all that a restored copy has: each page by its checksum, or each row where the cluster has
- * no checksums; and looks whether each table and index has its file. A copy may open, and be
- * damaged all the same.
+ * Verifies a restored copy, which may be damaged even if it starts. Checks every page checksum, or
+ * reads every row if data checksums are disabled, and checks that the file of each table and index
+ * exists.
  */
 public final class CopyPages {
 
@@ -14,7 +14,7 @@ public final class CopyPages {
 
     private static final String DATABASES = "select datname from pg_database where datallowconn";
 
-    /** A table or index without its file; nothing where each has one. */
+    /** Selects one table or index whose file is missing, or no row if all files exist. */
     static final String WITHOUT_FILE =
             """
             select oid::regclass from pg_class
@@ -26,10 +26,10 @@ public final class CopyPages {
     private CopyPages() {}
 
     /**
-     * Returns where all is sound.
+     * Verifies the copy, and returns normally if it is intact.
      *
-     * @param copy shut down in good order
-     * @throws BackupTrouble says what is damaged
+     * @param copy a cleanly shut down copy
+     * @throws BackupTrouble if the copy is damaged; the message names the damage
      */
     public static void check(Restored copy) {
         ServerPrograms programs = ServerPrograms.of(copy.data());
@@ -49,7 +49,7 @@ public final class CopyPages {
                                 programs.path("pg_dumpall"),
                                 "--host=" + copy.data(),
                                 "--username=" + copy.superuser(),
-                                // It cannot be done there.
+                                // fsync fails on /dev/null.
                                 "--no-sync",
                                 "--file=/dev/null"));
             }
@@ -86,7 +86,7 @@ public final class CopyPages {
                         .formatted(copy.backup(), what));
     }
 
-    /** Without the program's name. */
+    /** Returns the first line of a program's output, without the program name. */
     private static String first(String output) {
         return output.lines()
                 .findFirst()

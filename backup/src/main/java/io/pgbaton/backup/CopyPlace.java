@@ -9,25 +9,32 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The folders of a copy: its data, and beside them its tablespaces. Only what a restore has made is
- * replaced there, and nothing in them leads anywhere else.
+ * The directories of a restored copy: the data directory and, next to it, the tablespace directory.
+ * Ensures that a restore replaces only files from an earlier restore, and that no symbolic link
+ * points outside these directories.
  *
- * @param data absolute
+ * @param data the absolute path of the data directory
  */
 record CopyPlace(Path data) {
 
-    /** The socket's whole path has 107 bytes at most (unix(7)). */
+    /**
+     * The maximum length of the data directory's path in bytes. The full path of the socket in it
+     * is limited to 107 bytes (unix(7)).
+     */
     private static final int LONGEST = 88;
 
-    /** Stands beside the data while they are written. */
+    /** The marker file that exists in the tablespace directory while a backup is being unpacked. */
     static final String UNPACKING = "pgbaton-unpacking";
 
-    /** What begins so is no part of the data directory around it (PostgreSQL, basebackup.c). */
+    /**
+     * A directory whose name has this prefix is not part of the enclosing data directory
+     * (PostgreSQL, basebackup.c).
+     */
     private static final String BESIDE = "pgsql_tmp";
 
     private static final String ANOTHER = "; name another folder";
 
-    /** Where a path leads, as the kernel goes: links are followed before each {@code ..}. */
+    /** Resolves a path as the kernel does, following symbolic links before each {@code ..}. */
     static Path real(Path path) {
         try {
             return path.toRealPath();
@@ -40,16 +47,16 @@ record CopyPlace(Path data) {
         }
     }
 
-    /** Each is in a folder of its name there. */
+    /** Returns the directory that holds the copy's tablespaces, each in its own subdirectory. */
     Path tablespaces() {
         return data.resolveSibling(data.getFileName() + ".tablespaces");
     }
 
     /**
-     * Looks whether a copy may go there.
+     * Checks that a copy can be restored into these directories.
      *
-     * @return whether an older copy of ours is there, or a part of one, which is replaced
-     * @throws BackupTrouble where there is anything else
+     * @return whether they contain an earlier complete or partial copy, which will be replaced
+     * @throws BackupTrouble if they contain anything else
      */
     boolean free() {
         if (data.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST) {
@@ -74,12 +81,14 @@ record CopyPlace(Path data) {
         return true;
     }
 
-    /** Whether a copy of ours is there, or a part of one. */
+    /**
+     * Returns whether the directories contain a complete or partial copy from an earlier restore.
+     */
     boolean begun() {
         return CopyMark.in(data) || Files.exists(tablespaces().resolve(UNPACKING));
     }
 
-    /** From now on until it is {@linkplain #unpacked}, what is there is a part of a copy. */
+    /** Marks the directories as holding a partial copy, until {@link #unpacked} is called. */
     void unpack() {
         Path mark = CopyOwner.folder(tablespaces()).resolve(UNPACKING);
         try {
@@ -90,7 +99,7 @@ record CopyPlace(Path data) {
         }
     }
 
-    /** It is complete. */
+    /** Marks the copy as completely unpacked. */
     void unpacked() {
         requireOwnLinks();
         CopyMark.put(data);
@@ -128,7 +137,11 @@ record CopyPlace(Path data) {
         }
     }
 
-    /** A copy of an earlier version has no mark there, but links to what is its own. */
+    /**
+     * Throws if the tablespace directory contains anything that is not part of the copy. Earlier
+     * versions wrote no marker file there, so their tablespaces are recognized by the links in
+     * {@code pg_tblspc}.
+     */
     private void requireOwnTablespaces() {
         if (!Files.exists(tablespaces())) {
             return;
@@ -150,7 +163,10 @@ record CopyPlace(Path data) {
                         + " was not put there by pgbaton restore, and would be lost; move it, or name another folder");
     }
 
-    /** A server that is opened on them would write to wherever they lead. */
+    /**
+     * Throws if a symbolic link points outside the copy, because a server started on the copy would
+     * write through it.
+     */
     private void requireOwnLinks() {
         List<Path> own = Stream.of(data, tablespaces()).map(CopyPlace::end).toList();
         for (Path folder : List.of(data, tablespaces())) {
@@ -175,7 +191,7 @@ record CopyPlace(Path data) {
         }
     }
 
-    /** Where a path leads, links followed. */
+    /** Returns the target of a path, following symbolic links. */
     private static Path end(Path path) {
         try {
             return path.toRealPath();

@@ -20,15 +20,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The server of a restored copy while it is opened. It listens on a socket in its own folder only,
- * and ends with this process, however that ends.
+ * A PostgreSQL server running on a restored copy. It listens only on a Unix socket in its data
+ * directory, and stops when this process exits for any reason.
  */
 public final class CopyServer implements AutoCloseable {
 
     private static final String SCRIPT = "/io/pgbaton/backup/run-copy";
     public static final String LOG = "pgbaton-restore.log";
 
-    /** At the end of each recovery; its time zone is UTC (xlogrecovery.c). */
+    /**
+     * Matches the message that PostgreSQL logs at the end of recovery (xlogrecovery.c). The copy's
+     * log time zone is UTC.
+     */
     private static final Pattern NEWEST =
             Pattern.compile("last completed transaction was at log time (\\S+) ([\\d:.]+)\\+00");
 
@@ -46,8 +49,8 @@ public final class CopyServer implements AutoCloseable {
     }
 
     /**
-     * Whether this process may give a copy a network without anybody in it, and a file system that
-     * it cannot write to beyond its own folders.
+     * Returns whether this process can isolate a copy in namespaces, with no network access and no
+     * write access outside the copy's own directories.
      */
     static boolean secludes() {
         return CopyOwner.root()
@@ -63,7 +66,7 @@ public final class CopyServer implements AutoCloseable {
                         .good();
     }
 
-    /** Starts it; returns at once. */
+    /** Starts the server, without waiting for it to accept connections. */
     public static CopyServer start(Path data, ServerPrograms programs, boolean secluded) {
         List<String> words =
                 new ArrayList<>(
@@ -93,10 +96,10 @@ public final class CopyServer implements AutoCloseable {
     }
 
     /**
-     * The answer to a query in database {@code postgres} once the copy has opened, its columns
-     * parted by tabs.
+     * Waits until the server accepts connections, and returns the tab-separated result of a query
+     * in database {@code postgres}.
      *
-     * @throws BackupTrouble where it does not, in its words
+     * @throws BackupTrouble if the server fails to start; the message quotes its error
      */
     public String awaitOpen(String user, String query) {
         while (true) {
@@ -111,7 +114,10 @@ public final class CopyServer implements AutoCloseable {
         }
     }
 
-    /** The answer to a query, its columns parted by tabs; empty while the copy takes nobody. */
+    /**
+     * Runs a query and returns its tab-separated result, or empty if it fails, for example because
+     * the server does not accept connections yet.
+     */
     public Optional<String> ask(String user, String database, String query) {
         Program.Ended ended =
                 Program.run(
@@ -129,9 +135,10 @@ public final class CopyServer implements AutoCloseable {
     }
 
     /**
-     * Has statements executed that nobody else may read: a command line is open to all users.
+     * Executes statements that contain secrets. They are passed in a private file, because any user
+     * can read a command line.
      *
-     * @return whether all of them were
+     * @return whether all statements succeeded
      */
     boolean tell(String user, String database, String statements) {
         Path file = data.resolve("pgbaton-statements");
@@ -151,7 +158,7 @@ public final class CopyServer implements AutoCloseable {
         }
     }
 
-    /** Has the statements of a file executed; its output has what went wrong. */
+    /** Executes an SQL file with psql. The returned output includes any errors. */
     public Program.Ended execute(String user, String database, Path file, String option) {
         return Program.run(
                 List.of(
@@ -175,7 +182,7 @@ public final class CopyServer implements AutoCloseable {
         }
     }
 
-    /** When the last transaction that it has replayed was committed; empty where there was none. */
+    /** Returns the commit time of the last replayed transaction, or empty if none was replayed. */
     Optional<Instant> newest() {
         try {
             return Files.readAllLines(data.resolve(LOG), StandardCharsets.UTF_8).stream()
@@ -188,7 +195,10 @@ public final class CopyServer implements AutoCloseable {
         }
     }
 
-    /** Its last fatal words; all of its last words where none were. */
+    /**
+     * Returns the first FATAL or PANIC message in the server log, or the log's last line if there
+     * is none.
+     */
     public String lastWords() {
         try {
             List<String> lines = Files.readAllLines(data.resolve(LOG), StandardCharsets.UTF_8);
@@ -202,13 +212,13 @@ public final class CopyServer implements AutoCloseable {
         }
     }
 
-    /** Ends it in good order, and waits for that. */
+    /** Shuts the server down cleanly, and waits for it to exit. */
     @Override
     public void close() {
         try {
             process.getOutputStream().close();
         } catch (IOException e) {
-            // It has ended already.
+            // The process has already exited.
         }
         try {
             if (!process.waitFor(GOOD_ORDER_SECONDS, TimeUnit.SECONDS)) {

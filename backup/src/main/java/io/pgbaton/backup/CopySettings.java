@@ -13,8 +13,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a restored copy: its own, in the place of the cluster's. With that it would
- * archive into the cluster's repository, follow its primary, and run its jobs.
+ * Writes a restored copy's own configuration in place of the cluster's. With the cluster's
+ * configuration, the copy would archive to the cluster's repository, replicate from its primary,
+ * and run its jobs.
  */
 final class CopySettings {
 
@@ -38,22 +39,31 @@ final class CopySettings {
     private static final List<String> FILES =
             List.of("postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf");
 
-    /** What the names of the cluster's own end with in a copy. */
+    /** The suffix under which a copy keeps the cluster's original configuration files. */
     private static final String KEPT = ".cluster";
 
-    /** PostgreSQL's own defaults. */
+    /**
+     * PostgreSQL's default {@code min_wal_size}. The next constant is its default {@code
+     * max_wal_size}.
+     */
     private static final long LEAST_MEGABYTES = 80;
 
     private static final long MOST_MEGABYTES = 1024;
 
-    /** The folder that the socket is in is closed to all but the owner, who has the data anyway. */
+    /**
+     * The copy's {@code pg_hba.conf}. Trusting local connections is safe: only the owner, who can
+     * read the data anyway, can access the socket's directory.
+     */
     private static final String ACCESS =
             """
             local  all  all       trust
             host   all  all  all  scram-sha-256
             """;
 
-    /** No Z: names of zones are not known to PostgreSQL yet when it reads this. */
+    /**
+     * Formats the recovery target with {@code +00} instead of Z, because PostgreSQL has not loaded
+     * time zone names when it reads the setting.
+     */
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSS'+00'", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
@@ -65,11 +75,12 @@ final class CopySettings {
     }
 
     /**
-     * Has its next start replay the log.
+     * Configures the copy to replay archived WAL at its next start.
      *
-     * @param until the last commits that it is to have are of then; null: the log's end
-     * @param timeline of the log, as {@code recovery_target_timeline} has it
-     * @param segmentSize of the log, in bytes; both sizes must be twice as large at least
+     * @param until the recovery target time, or null to recover to the end of the WAL
+     * @param timeline the value for {@code recovery_target_timeline}
+     * @param segmentSize the WAL segment size in bytes; {@code min_wal_size} and {@code
+     *     max_wal_size} must be at least twice as large
      */
     void recover(@Nullable Instant until, String timeline, long segmentSize) {
         for (String file : FILES) {
@@ -100,12 +111,14 @@ final class CopySettings {
                                                 .formatted(TIME.format(until))));
     }
 
-    /** It has recovered, and starts like any server from now on. */
+    /** Removes the recovery settings after recovery, so that the copy starts as a normal server. */
     void recovered() {
         write("postgresql.auto.conf", "");
     }
 
-    /** Gives the cluster's own settings back: it is to be a node, and no copy any more. */
+    /**
+     * Restores the cluster's original configuration files, when the copy becomes a cluster node.
+     */
     void ofTheCluster() {
         try {
             for (String file : FILES) {

@@ -1,6 +1,6 @@
 package io.pgbaton.backup;
 
-/** The repository has a file, and it cannot be unpacked. */
+/** Thrown when a file exists in the repository but cannot be unpacked. */
 final class DamagedFile extends BackupTrouble {
 
     private static final long serialVersionUID = 1L;

@@ -1,15 +1,15 @@
 package io.pgbaton.backup;
 
-/**
- * A node's pages are damaged, so that a backup of them is of no use: another try changes nothing.
- */
+/** Thrown when a node has damaged pages, which make its backup useless. Retrying does not help. */
 public final class DamagedPages extends BackupTrouble {
 
     private static final long serialVersionUID = 1L;
 
     /**
-     * @param what was found
-     * @param node whose pages they are
+     * Creates the exception for damage on the primary.
+     *
+     * @param what a description of the damage
+     * @param node the node that has the damaged pages
      */
     public DamagedPages(String what, String node) {
         this(
@@ -24,7 +24,10 @@ public final class DamagedPages extends BackupTrouble {
                         .formatted(what, node, advice.formatted(node)));
     }
 
-    /** Damage on a standby: the next backup is of the primary, which has pages of its own. */
+    /**
+     * Creates the exception for damage on a standby. The next backup is taken from the primary,
+     * which has its own files.
+     */
     public static DamagedPages ofStandby(String what, String node) {
         return new DamagedPages(
                 what,

@@ -12,16 +12,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A cluster with the backups that its file declares.
+ * A cluster together with the backup configuration from its cluster file.
  *
- * @param backup the section, which the spec has
+ * @param backup the spec's backup section, never null
  */
 public record DeclaredBackup(ClusterSpec spec, Backup backup) {
 
     /**
-     * Reads it.
+     * Reads a cluster's backup configuration from etcd.
      *
-     * @throws BackupTrouble where the file has no such section
+     * @throws BackupTrouble if the cluster file has no backup section
      */
     public static DeclaredBackup of(Store store, String cluster) {
         ClusterSpec spec =
@@ -40,8 +40,9 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
     }
 
     /**
-     * What was declared for the version that the newest major upgrade has left: its backups stay
-     * where they are. Empty where there was no such move, or no backups before it.
+     * Returns the backup configuration from before the latest major upgrade; the old version's
+     * backups stay in their location. Returns empty if no upgrade has moved the cluster, or if no
+     * backups were configured before it.
      */
     public static Optional<DeclaredBackup> left(Store store, String cluster) {
         return store.get(Key.majorUpgrade(cluster))
@@ -55,9 +56,10 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
     }
 
     /**
-     * Whether a backup was complete by then, so that a restore can lead to that moment.
+     * Returns whether a backup had completed by the given time, so that the time can be a recovery
+     * target.
      *
-     * @throws BackupTrouble where the repository cannot be read on this host
+     * @throws BackupTrouble if the repository cannot be read from this host
      */
     public boolean leadsTo(Instant moment) {
         BackupTool tool = BackupTool.of(backup);

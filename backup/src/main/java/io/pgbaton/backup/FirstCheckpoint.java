@@ -11,8 +11,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * A new primary's first checkpoint, which is spread over minutes. Until its end the control file
- * has the timeline from before the promotion, and backup tools refuse to copy the node.
+ * Waits for a new primary's first checkpoint, which is spread over minutes. Until it completes, the
+ * control file has the timeline from before the promotion, and backup tools refuse to copy the
+ * node.
  */
 public final class FirstCheckpoint {
 
@@ -27,11 +28,12 @@ public final class FirstCheckpoint {
     private FirstCheckpoint() {}
 
     /**
-     * Returns once it is done: asks for it at once where the control role may, and else waits.
+     * Returns once the first checkpoint has completed. Requests an immediate checkpoint if the
+     * control role has that privilege, and otherwise only waits.
      *
-     * @param timeline the node's
-     * @param progress told where this takes a while
-     * @throws BackupTrouble where the node does not answer, or this thread is interrupted
+     * @param timeline the node's current timeline
+     * @param progress receives a message if waiting is necessary
+     * @throws BackupTrouble if the node does not respond, or this thread is interrupted
      */
     public static void await(
             NodeDialer dialer,
@@ -73,7 +75,10 @@ public final class FirstCheckpoint {
         return Integer.parseInt(String.valueOf(state.get(0, "timeline"))) >= timeline;
     }
 
-    /** It goes on without whoever has asked for it, so nobody waits for the answer. */
+    /**
+     * Requests a checkpoint. A timeout is harmless, because the checkpoint continues after the
+     * session ends.
+     */
     private static void request(
             NodeDialer dialer, ClusterSpec spec, String node, Duration timeout) {
         try (Session session =
@@ -81,7 +86,7 @@ public final class FirstCheckpoint {
                         spec.nodeOrThrow(node).address(), PrimaryServer.login(spec), timeout)) {
             session.query("checkpoint", timeout);
         } catch (NodeException e) {
-            // It is under way, or comes by itself.
+            // The checkpoint is in progress, or will happen without this request.
         }
     }
 }

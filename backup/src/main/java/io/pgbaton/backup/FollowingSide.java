@@ -11,9 +11,11 @@ import io.pgbaton.connect.node.Sql;
 import java.time.Duration;
 
 /**
- * Lets the side of a major upgrade archive that does not serve. No decider leads it, and no other
- * node of it can become primary. So its primary archives for the epoch that it has promised itself
- * to; when the sides change places that promise is raised first, and this permit is worth nothing.
+ * Permits the inactive side of a major upgrade to archive WAL.
+ *
+ * <p>No decider manages that side, and none of its other nodes can be promoted. Its primary
+ * therefore archives under the epoch of its current promise. When the sides are switched, the
+ * promise is raised first, which invalidates this permit.
  */
 public final class FollowingSide {
 
@@ -23,9 +25,10 @@ public final class FollowingSide {
     private FollowingSide() {}
 
     /**
-     * Has its primary archive, unless somebody else works on that now.
+     * Permits the inactive side's primary to archive. Does nothing if another session holds the
+     * node's lock.
      *
-     * @throws BackupTrouble where that cannot be done
+     * @throws BackupTrouble if the permit cannot be written
      */
     public static void letArchive(
             NodeDialer dialer, ClusterSpec spec, String primary, Duration timeout) {
@@ -52,7 +55,10 @@ public final class FollowingSide {
         }
     }
 
-    /** By a slot of that epoch the primary is told from a copy of it. */
+    /**
+     * Returns whether the node has a replication slot of this epoch, which distinguishes the
+     * primary from a copy of it.
+     */
     private static boolean owned(Session session, Epoch epoch, Duration timeout)
             throws NodeException {
         return session.query(
@@ -63,7 +69,10 @@ public final class FollowingSide {
                 .isTrue();
     }
 
-    /** Its own name is free, since it does not follow itself. The slot holds no log. */
+    /**
+     * Creates a slot of this epoch under the node's own name, which is unused because a node does
+     * not replicate from itself. The slot retains no WAL.
+     */
     private static void own(Session session, Epoch epoch, String node, Duration timeout)
             throws NodeException {
         session.query(

@@ -8,13 +8,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wanted moment lies within a {@code DROP DATABASE}: the replay has removed files, and ended
- * before the commit. All that was in the database is there one commit earlier.
+ * Thrown when the recovery target falls within a {@code DROP DATABASE}: replay has deleted the
+ * database's files but stopped before the commit. One commit earlier, the database is still
+ * complete.
  */
 final class HalfDropped extends BackupTrouble {
     private static final long serialVersionUID = 1L;
 
-    /** Databases that nobody may connect to, since their end has begun (pg_database.h). */
+    /**
+     * Selects the databases that are marked invalid because a drop has started, and so accept no
+     * connections (pg_database.h).
+     */
     private static final String INVALID =
             "select datname from pg_database where datconnlimit = -2 order by 1";
 
@@ -30,24 +34,25 @@ final class HalfDropped extends BackupTrouble {
         this.newest = newest;
     }
 
-    /** Those that have lost files. */
+    /** Returns the databases whose files are missing. */
     Set<String> databases() {
         return databases;
     }
 
-    /** A moment that leads to the commit before. */
+    /** Returns a recovery target that stops one commit earlier. */
     Instant before() {
         return newest.minus(1, ChronoUnit.MICROS);
     }
 
     /**
-     * Looks for such databases.
+     * Checks a recovered copy for partly dropped databases.
      *
-     * @param dropped those whose files were gone one commit later: with all their files they are
-     *     databases again. Of others nobody knows for how long they have been given up, and what
-     *     their files are worth
-     * @param newest the last commit that the copy has; null: it is not to go back by it
-     * @throws HalfDropped where any has lost files
+     * @param dropped the databases whose files were missing one commit later, which are made valid
+     *     again if all their files exist. Other invalid databases stay invalid, because it is
+     *     unknown how long they have been so and whether their files are usable
+     * @param newest the time of the copy's last commit, or null to accept missing files instead of
+     *     going back one commit
+     * @throws HalfDropped if an invalid database has missing files
      */
     static void check(
             CopyServer server, String superuser, Set<String> dropped, @Nullable Instant newest) {

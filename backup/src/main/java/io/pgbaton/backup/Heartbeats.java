@@ -8,17 +8,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The rows that each monitor writes once a second: what tells how old a copy is. */
+/**
+ * Reads the heartbeat rows that each health-monitor writes once a second. They show how old a
+ * restored copy is.
+ */
 public final class Heartbeats {
 
-    /** The newest, as ISO 8601 in UTC. */
+    /** Selects the time of the newest heartbeat, in ISO 8601 format and UTC. */
     static final String NEWEST =
             "select to_char(max(at) at time zone 'UTC', 'YYYY-MM-DD\"T\"HH24:MI:SS.US\"Z\"') from"
                     + " pgbaton.heartbeat";
 
     private Heartbeats() {}
 
-    /** The newest on a node; empty where it does not answer, or has none. */
+    /**
+     * Returns the time of a node's newest heartbeat, or empty if the node has none or does not
+     * respond.
+     */
     public static Optional<Instant> newest(
             NodeDialer dialer, ClusterSpec spec, String node, Duration timeout) {
         try (Session session =

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * Since when a program has done nothing: it takes processor time for whatever it reads or copies,
- * and none where a disk or another host does not answer. To look after the others of its processes
- * takes less than a second of an hour.
+ * Measures how long an external program has been idle. A program uses CPU time while it reads or
+ * copies data, but not while it waits for an unresponsive disk or host. Merely supervising its
+ * child processes takes less than one CPU second per hour.
  */
 final class Idleness {
 
@@ -18,14 +18,17 @@ final class Idleness {
     private long since = System.nanoTime();
 
     /**
-     * @param counts whether its work counts; otherwise it is taken for idle from the beginning
+     * Starts measuring.
+     *
+     * @param counts whether CPU use resets the idle time; if false, all time since the start counts
+     *     as idle
      */
     Idleness(ProcessHandle program, boolean counts) {
         this.program = program;
         this.counts = counts;
     }
 
-    /** So long by now. */
+    /** Returns the current idle time in nanoseconds. */
     long nanos() {
         long now = System.nanoTime();
         if (counts) {
@@ -33,7 +36,7 @@ final class Idleness {
                     Stream.concat(Stream.of(program), program.descendants())
                             .flatMap(process -> process.info().totalCpuDuration().stream())
                             .reduce(Duration.ZERO, Duration::plus);
-            // It is less where one of them has ended meanwhile.
+            // The total decreases when one of the processes exits.
             if (total.minus(worked).abs().compareTo(WORK) >= 0) {
                 worked = total;
                 since = now;

@@ -7,23 +7,25 @@ import io.pgbaton.connect.node.Session;
 import java.time.Duration;
 
 /**
- * Has a living primary archive the segment that it is writing, so that a restore can lead to what
- * was committed just now.
+ * Makes a running primary archive its current WAL segment, so that a restore can include the latest
+ * commits.
  */
 public final class LastSegment {
 
     private LastSegment() {}
 
     /**
-     * Returns once it is in the repository, or the archiver has stalled.
+     * Switches to a new WAL segment, and waits until the previous one is archived or the archiver
+     * stalls.
      *
-     * @return whether it is; where not, a restore ends with an earlier one
+     * @return whether the segment was archived; if not, a restore ends at an earlier segment
      */
     public static boolean send(
             NodeDialer dialer, ClusterSpec spec, String primary, Duration timeout) {
         ClusterSpec.Node node = spec.nodeOrThrow(primary);
         try (Session session = dialer.connect(node.address(), PrimaryServer.login(spec), timeout)) {
-            // A commit first: where nothing was written there is no switch, and no segment to send.
+            // Commit something first: without new WAL, pg_switch_wal() does nothing and no segment
+            // is archived.
             String segment =
                     session.query(
                                     "select pg_walfile_name(pg_logical_emit_message(true, 'pgbaton', ''))",

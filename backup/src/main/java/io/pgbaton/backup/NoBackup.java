@@ -1,6 +1,9 @@
 package io.pgbaton.backup;
 
-/** A repository could be read, and no backup in it leads to the wanted moment. */
+/**
+ * Thrown when a repository is readable, but has no backup from which the recovery target can be
+ * reached.
+ */
 public final class NoBackup extends BackupTrouble {
     private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,7 @@ package io.pgbaton.backup;
 
 import java.nio.file.Path;
 
-/** A disk is too small for a copy. */
+/** Thrown when a disk has too little free space for a restored copy. */
 public final class NoRoom extends BackupTrouble {
     private static final long serialVersionUID = 1L;
 

@@ -15,14 +15,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * pgBackRest on this host. It reaches the repository as its own configuration file says, and the
- * primary through the pgBackRest server there; nothing of either is read by path.
+ * Runs pgBackRest on this host. pgBackRest accesses the repository as its configuration file
+ * specifies, and the primary through the pgBackRest server on the primary's host. This class reads
+ * no files of either directly.
  */
 final class PgBackRest implements BackupTool {
 
     private static final StanzaTurns TURNS = new StanzaTurns();
 
-    /** The first that knows PostgreSQL 17 (its release notes). */
+    /**
+     * The minor number of the first 2.x release that supports PostgreSQL 17 (pgBackRest release
+     * notes).
+     */
     private static final int OLDEST = 52;
 
     private static final String JSON = "--output=json";
@@ -31,16 +35,16 @@ final class PgBackRest implements BackupTool {
     private static final int MISSING = 1;
     private static final int CONNECT_MILLIS = 5000;
 
-    /** What it says of a file that cannot be unpacked, or deciphered. */
+    /** Matches pgBackRest's error for a file that cannot be decompressed or decrypted. */
     private static final Pattern DAMAGED = Pattern.compile("\\[(Format|Crypto)Error]");
 
-    /** What it says of a stanza that another database has. */
+    /** Matches pgBackRest's error for a stanza that belongs to another database. */
     private static final Pattern OF_ANOTHER =
             Pattern.compile("\\[028]: .* do not match the database");
 
     /**
-     * What it says before it has copied anything, where the standby cannot be reached or does not
-     * replay (pgBackRest, db.c and db/helper.c).
+     * Matches the messages that pgBackRest prints, before copying anything, if the standby is
+     * unreachable or not replaying WAL (pgBackRest, db.c and db/helper.c).
      */
     private static final Pattern UNFIT =
             Pattern.compile(
@@ -50,8 +54,9 @@ final class PgBackRest implements BackupTool {
             Pattern.compile("pgBackRest 2\\.(\\d+).*", Pattern.DOTALL);
 
     /**
-     * A segment's file has its checksum in its name. What this host cannot unpack is passed over,
-     * and what it cannot fetch, unless that is damaged itself (pgBackRest's errors 29 and 95).
+     * A shell script that compares a WAL file's content with the checksum in its name. It skips a
+     * file that this host has no program to decompress. It also skips a file that cannot be
+     * fetched, unless the cause is damage (pgBackRest errors 29 and 95).
      */
     private static final String COMPARE =
             """
@@ -81,7 +86,10 @@ final class PgBackRest implements BackupTool {
     }
 
     /**
-     * @param key the repository's number in the configuration; null: any, to look which there are
+     * Creates the tool for one repository.
+     *
+     * @param key the repository's number in the configuration, or null for an instance that only
+     *     discovers the repositories
      */
     private PgBackRest(Backup backup, @Nullable Integer key, String repository) {
         this.backup = backup;
@@ -166,7 +174,10 @@ final class PgBackRest implements BackupTool {
         requireGood("the repository's stanza", ended);
     }
 
-    /** It counts backups with damaged pages as well, so it removes nothing on its own. */
+    /**
+     * Takes a backup with automatic expiry disabled, because pgBackRest would count backups with
+     * damaged pages toward retention.
+     */
     @Override
     public void take(PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental) {
         TURNS.work(backup.stanza(), () -> copy(primary, standby, incremental));
@@ -203,7 +214,10 @@ final class PgBackRest implements BackupTool {
         requireGood("the backup of " + standby.node(), ended);
     }
 
-    /** pgBackRest itself would try for minutes. */
+    /**
+     * Fails fast if the standby's pgBackRest server is unreachable. pgBackRest itself would retry
+     * for minutes.
+     */
     private void requireServer(StandbyServer standby) {
         String port = settings.port(backup.stanza());
         try (Socket socket = new Socket()) {
@@ -217,10 +231,13 @@ final class PgBackRest implements BackupTool {
     }
 
     /**
-     * Whether a file is the same as in the newest backup if its time is. pgBackRest compares the
-     * primary's times, also where it copies a standby. What the primary had written out just before
-     * that, the standby may have had in memory only: the copy lacks it, and so would a later backup
-     * that takes the file for unchanged. With {@code --delta} checksums are compared.
+     * Returns whether modification times reliably show which files are unchanged since the newest
+     * backup.
+     *
+     * <p>pgBackRest compares the primary's modification times even when it copies a standby. Pages
+     * that the primary had just written to disk may have been only in the standby's memory. The
+     * backup then lacks them, and so would a later backup that considers the file unchanged. With
+     * {@code --delta}, pgBackRest compares checksums instead.
      */
     private boolean timesTell() {
         return PgBackRestOutput.ofPrimary(good("the list of backups", List.of(JSON, "info")));
@@ -269,7 +286,7 @@ final class PgBackRest implements BackupTool {
                         "--type=none",
                         "--pg1-path=" + data,
                         "--tablespace-map-all=" + tablespaces,
-                        // With it only what differs is replaced.
+                        // With --delta, only files that differ are replaced.
                         again ? "--delta" : "--no-delta",
                         "restore"));
         good("the restore of " + label, words, Program.Limit.WORK);
@@ -297,7 +314,9 @@ final class PgBackRest implements BackupTool {
     }
 
     /**
-     * @param others what is to be said of servers but the primary
+     * Returns the arguments for a command that connects to the primary.
+     *
+     * @param others the options for all servers other than the primary
      */
     private static List<String> words(List<String> others, PrimaryServer primary, String command) {
         List<String> words = new ArrayList<>(others);
@@ -339,7 +358,8 @@ final class PgBackRest implements BackupTool {
                                 "--stanza=" + backup.stanza(),
                                 "--log-level-file=off",
                                 "--log-level-stderr=off",
-                                // Elsewhere warnings would stand before an answer.
+                                // In other commands, warnings would precede the output that is
+                                // parsed.
                                 words.contains(OF_THE_PRIMARY)
                                         ? "--log-level-console=warn"
                                         : "--log-level-console=error"));

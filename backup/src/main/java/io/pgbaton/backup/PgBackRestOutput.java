@@ -11,13 +11,19 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads what {@code pgbackrest info} and {@code repo-ls} print as JSON. */
+/** Parses the JSON output of {@code pgbackrest info} and {@code repo-ls}. */
 final class PgBackRestOutput {
 
-    /** No stanza, none with data, no backup yet (pgBackRest, info.c). */
+    /**
+     * The status codes for a missing stanza, a stanza without data, and a stanza without backups
+     * (pgBackRest, info.c).
+     */
     private static final List<Integer> EMPTY = List.of(1, 2, 3);
 
-    /** The note of a backup that says whose files it has. */
+    /**
+     * The backup annotation that records whether the files were copied from the primary or a
+     * standby.
+     */
     static final String SOURCE = "pgbaton-source";
 
     static final String PRIMARY = "primary";
@@ -25,11 +31,11 @@ final class PgBackRestOutput {
     private PgBackRestOutput() {}
 
     /**
-     * The backups, the oldest first, but for those from before somebody's own pg_upgrade: the
-     * cluster's servers cannot use them. The program ends with 0 whatever it found, so that the
-     * code in its answer counts.
+     * Returns the backups, oldest first. Omits those from before a manual pg_upgrade, which the
+     * cluster's servers cannot use. pgBackRest exits with 0 even if the repository is unreadable,
+     * so the status code in the JSON is checked.
      *
-     * @throws BackupTrouble where the repository cannot be read
+     * @throws BackupTrouble if the repository cannot be read
      */
     static List<TakenBackup> backups(String json) {
         List<TakenBackup> backups = new ArrayList<>();
@@ -47,7 +53,10 @@ final class PgBackRestOutput {
         return backups;
     }
 
-    /** Each {@code stanza-upgrade} gives the database a new number in a repository. */
+    /**
+     * Returns whether a backup belongs to the repository's current database. Each {@code
+     * stanza-upgrade} gives the database a new id.
+     */
     private static boolean isPresent(JsonNode of, JsonNode databases) {
         for (JsonNode database : databases) {
             if (database.path("repo-key").equals(of.path("repo-key"))
@@ -58,7 +67,7 @@ final class PgBackRestOutput {
         return true;
     }
 
-    /** The numbers of the repositories that are configured, whatever is in them. */
+    /** Returns the numbers of all configured repositories, regardless of their contents. */
     static List<Integer> repositories(String json) {
         List<Integer> keys = new ArrayList<>();
         for (JsonNode stanza : Json.read(json, JsonNode.class)) {
@@ -90,8 +99,8 @@ final class PgBackRestOutput {
     }
 
     /**
-     * Whether all files of the newest backup, also those that it has from earlier ones, were copied
-     * from a primary: each of them has a note of that.
+     * Returns whether all files of the newest backup, including those it references in earlier
+     * backups, were copied from a primary, according to each backup's annotation.
      */
     static boolean ofPrimary(String json) {
         Set<String> noted = new HashSet<>();
@@ -110,7 +119,7 @@ final class PgBackRestOutput {
         return !needed.isEmpty() && noted.containsAll(needed);
     }
 
-    /** The files of a backup that have pages with a wrong checksum. */
+    /** Returns the files of a backup that have pages with a wrong checksum. */
     static List<String> damaged(String json) {
         List<String> files = new ArrayList<>();
         for (JsonNode stanza : Json.read(json, JsonNode.class)) {
@@ -121,7 +130,7 @@ final class PgBackRestOutput {
         return files;
     }
 
-    /** The numbers of the tablespaces of a backup. */
+    /** Returns the OIDs of a backup's tablespaces. */
     static Set<String> tablespaces(String json) {
         Set<String> numbers = new HashSet<>();
         for (JsonNode stanza : Json.read(json, JsonNode.class)) {
@@ -132,7 +141,7 @@ final class PgBackRestOutput {
         return numbers;
     }
 
-    /** The segments in a listing of the archive, each with its file; an empty one is none. */
+    /** Returns the file for each WAL segment in an archive listing. Empty files are ignored. */
     static SortedMap<String, String> segments(String json) {
         SortedMap<String, String> segments = new TreeMap<>();
         Json.read(json, JsonNode.class)

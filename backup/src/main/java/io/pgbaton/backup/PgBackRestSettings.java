@@ -20,17 +20,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What somebody has set for pgBackRest, in its configuration file or in the environment, and does
- * not hold for what pgbaton runs: where a restore writes to, and which servers a backup asks. An
- * option of the command line goes before all of that, and {@code --reset-NAME} gives one its
- * default again (pgBackRest, parse.c).
+ * Overrides the user's pgBackRest settings, from its configuration file or the environment, that
+ * must not apply to pgbaton's commands: where a restore writes, and which servers a backup
+ * contacts. Command-line options take precedence over both sources, and {@code --reset-NAME} resets
+ * an option to its default (pgBackRest, parse.c).
  *
- * @param file the configuration file
- * @param ours this process' environment
+ * @param file the pgBackRest configuration file
+ * @param ours the environment of this process
  */
 record PgBackRestSettings(Path file, Map<String, String> ours) {
 
-    /** A copy is whole, and in its own folders. */
+    /**
+     * Options that ensure that a restore is complete and stays within the copy's own directories.
+     */
     static final List<String> RESTORE =
             List.of(
                     "--reset-archive-mode",
@@ -42,10 +44,13 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
                     "--reset-recovery-option",
                     "--reset-tablespace-map");
 
-    /** A file is fetched alone, and not by way of a folder that a server on this host may have. */
+    /**
+     * Options that make {@code archive-get} fetch a single file directly, without a spool directory
+     * that a server on this host may also use.
+     */
     static final List<String> FETCH = List.of("--reset-archive-async", "--reset-pg1-host");
 
-    /** A backup is whole, and its pages are looked at. */
+    /** Options that ensure that a backup is complete and that its pages are verified. */
     static final List<String> BACKUP =
             List.of(
                     "--reset-exclude",
@@ -53,7 +58,10 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
                     "--reset-checksum-page",
                     "--reset-page-header-check");
 
-    /** So many are kept as the cluster file says, with the log since the oldest. */
+    /**
+     * Returns the options that make retention follow the cluster file: a number of full backups,
+     * and all WAL since the oldest.
+     */
     static List<String> expire(int repository) {
         return Stream.of(
                         "--repo%d-retention-full-type=count",
@@ -64,11 +72,11 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
                 .toList();
     }
 
-    /** Where it looks for its settings unless it is told otherwise. */
+    /** The default locations of pgBackRest's configuration file. */
     private static final Set<Path> DEFAULTS =
             Set.of(Path.of("/etc/pgbackrest/pgbackrest.conf"), Path.of("/etc/pgbackrest.conf"));
 
-    /** What somebody has set for the first server, certificates above all. */
+    /** Matches a user's setting for the first server ({@code pg1}), such as a certificate. */
     private static final Pattern FIRST_SERVER =
             Pattern.compile("(?:pg|db)1-([a-z-]+)\\s*=\\s*(.+)");
 
@@ -76,28 +84,43 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
 
     private static final Path INCLUDED = Path.of("/etc/pgbackrest/conf.d");
 
-    /** Names another folder of more files; it reads them whichever file it is given. */
+    /**
+     * The environment variable that names a directory of additional configuration files. pgBackRest
+     * reads them regardless of which main file it is given.
+     */
     private static final String INCLUDE = "PGBACKREST_CONFIG_INCLUDE_PATH";
 
-    /** What was once called db2-path is pg2-path now, and both are understood. */
+    /**
+     * Matches an option for any server but the first. pgBackRest accepts both the current prefix
+     * (pg2-path) and the old one (db2-path).
+     */
     private static final Pattern OTHER_SERVER =
             Pattern.compile("(?m)^\\h*+((?:pg|db)(?!1-)\\d+-[a-z-]+)\\s*=");
 
-    /** These say what a single command does; the others are settings. */
+    /**
+     * Matches the environment variables that are passed on to pgBackRest. Those that control a
+     * single command are excluded; the rest are settings.
+     */
     private static final Pattern INHERITED =
             Pattern.compile(
                     "PGBACKREST_(?!CONFIG|DRY_RUN|EXEC_ID|FILTER|FORCE|IGNORE_MISSING|ONLINE|OUTPUT"
                             + "|PG=|PG(?!1_)\\d+_|RAW|RECURSE|REFERENCE|REPO=|REPORT|SET=|SORT|STANZA"
                             + "|TARGET|TYPE|VERBOSE).*");
 
-    /** Its words for the command line: what it reads by itself is named with the file. */
+    /**
+     * Returns the options that name the configuration file, and the include directory that
+     * pgBackRest would read by default.
+     */
     List<String> words() {
         List<String> words = new ArrayList<>(List.of("--config=" + file));
         included().ifPresent(folder -> words.add("--config-include-path=" + folder));
         return words;
     }
 
-    /** What it is to have of this process' environment, such as a repository's key. */
+    /**
+     * Returns the variables of this process's environment that are passed to pgBackRest, such as a
+     * repository's key.
+     */
     Map<String, String> environment() {
         Map<String, String> settings = new TreeMap<>();
         ours.forEach(
@@ -110,8 +133,9 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
     }
 
     /**
-     * Takes out all servers but the first, which each command names anew. A file that lists every
-     * node would have it find the primary twice, or a dead node.
+     * Returns options that reset all servers but the first, which each command specifies itself.
+     * With a file that lists every node, pgBackRest would find the primary twice, or contact a dead
+     * node.
      */
     List<String> oneServer() {
         SortedSet<String> words = new TreeSet<>();
@@ -125,10 +149,10 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
     }
 
     /**
-     * Takes out all servers but the first, and names a second one, which is reached in the way that
-     * is set for the first.
+     * Returns options that reset all servers but the first, and add a standby as the second server,
+     * with the connection settings of the first.
      *
-     * @param stanza whose section of the file goes before the general one
+     * @param stanza the stanza whose section of the file overrides the global one
      */
     List<String> twoServers(String stanza, StandbyServer second) {
         SortedMap<String, String> options = firstServer(stanza);
@@ -144,7 +168,7 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
         return words;
     }
 
-    /** Where the pgBackRest servers of all nodes listen. */
+    /** Returns the port on which every node's pgBackRest server listens. */
     String port(String stanza) {
         return firstServer(stanza).getOrDefault("host-port", "8432");
     }

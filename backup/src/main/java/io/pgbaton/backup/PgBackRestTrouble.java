@@ -4,23 +4,27 @@ import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Says why pgBackRest failed, in words that lead to what can be done. */
+/** Converts pgBackRest's error output into a message that says what to do. */
 final class PgBackRestTrouble {
 
-    /** Why it has found no primary, which its error does not say. */
+    /**
+     * Matches the warning that explains why pgBackRest found no primary. The error itself omits the
+     * reason.
+     */
     private static final Pattern UNREACHED = Pattern.compile("WARN: unable to check pg1: (.*)");
 
-    /** With the lines that belong to it, which are indented. */
+    /** Matches an error together with its indented continuation lines. */
     private static final Pattern ERROR =
             Pattern.compile("ERROR: \\[(\\d+)]: (.*(?:\\R[ \\t]+\\S.*)*)");
 
     private PgBackRestTrouble() {}
 
     /**
-     * Its first error is the cause, with its hints; what follows are the consequences.
+     * Creates the exception for a failed command from its first error, including hints. Later
+     * errors are only consequences.
      *
-     * @param what was tried
-     * @param repository tells it from others; empty where there is one
+     * @param what the operation that failed
+     * @param repository the repository's name, or an empty string if there is only one
      */
     static BackupTrouble of(String what, String repository, Program.Ended ended) {
         return new BackupTrouble(
@@ -30,7 +34,7 @@ final class PgBackRestTrouble {
                         + why(ended, Instant.now()));
     }
 
-    /** What an error in pgBackRest's answer means, in one line. */
+    /** Returns a one-line explanation of an error message in pgBackRest's output. */
     static String readable(String error) {
         return StorageTrouble.in(error, Instant.now())
                 .map(trouble -> trouble.advice() + " (pgBackRest: " + trouble.cause() + ")")
@@ -38,9 +42,9 @@ final class PgBackRestTrouble {
     }
 
     /**
-     * In one line.
+     * Returns a one-line explanation of why pgBackRest failed.
      *
-     * @param now when it ended
+     * @param now the time at which pgBackRest exited
      */
     static String why(Program.Ended ended, Instant now) {
         Matcher error = ERROR.matcher(ended.output());

@@ -16,24 +16,25 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives restored data pgbaton's roles as they are now. The data may be older than their passwords,
- * or than the roles: then nobody could copy the node, or look into it, and nobody would write
- * again.
+ * Updates pgbaton's roles in a restored copy to their current state. The restored data may predate
+ * the roles or their current passwords. pgbaton could then neither clone nor monitor the node, and
+ * the cluster would never accept writes again.
  *
- * @param known passwords as PostgreSQL stores them, by role; asked for when they are needed
- * @param progress told of what stays as it was
+ * @param known supplies each role's password secret as PostgreSQL stores it; called only when
+ *     needed
+ * @param progress receives a message for each role that keeps its restored password
  */
 public record PresentRoles(
         ClusterSpec spec, Supplier<Map<String, String>> known, Consumer<String> progress) {
 
-    /** How dear a login is, as somebody has chosen it for this role. */
+    /** Selects the SCRAM iteration count that was chosen for a role's password. */
     private static final String ITERATIONS =
             "select substring(rolpassword from '^SCRAM-SHA-256\\$(\\d+):') from pg_authid where rolname = ";
 
     /**
-     * Changes them.
+     * Creates or updates pgbaton's roles in the copy.
      *
-     * @param copy shut down in good order
+     * @param copy a cleanly shut down copy
      */
     public void in(Restored copy) {
         try (CopyServer server =
@@ -75,7 +76,10 @@ public record PresentRoles(
         }
     }
 
-    /** By what this host has to log in with. */
+    /**
+     * Returns a SCRAM secret computed from the role's password file on this host, or null if the
+     * password is not available.
+     */
     private @Nullable String own(Restored copy, CopyServer server, String role) {
         Optional<String> password = here(role);
         if (password.isEmpty()) {

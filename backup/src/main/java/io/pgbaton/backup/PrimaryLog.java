@@ -13,12 +13,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A primary's log, as it says itself: what there must be in the repository.
+ * The primary's own report of its WAL, which determines what the repository must contain.
  *
- * @param line its timeline with the history of that
- * @param segmentSize in bytes
- * @param sent the last segment that it has archived, or thinks so; null: none yet
- * @param tablespaces the names of those that lie outside of its data directory, by their numbers
+ * @param line the primary's timeline and its history
+ * @param segmentSize the WAL segment size in bytes
+ * @param sent the last segment that the primary reports as archived, or null if there is none yet
+ * @param tablespaces the names of the tablespaces outside the data directory, by OID
  */
 public record PrimaryLog(
         TimelineHistory line,
@@ -36,9 +36,9 @@ public record PrimaryLog(
             """;
 
     /**
-     * Asks the node.
+     * Queries the primary for its timeline history, archiving progress and tablespaces.
      *
-     * @throws BackupTrouble where it does not answer
+     * @throws BackupTrouble if the node does not respond
      */
     public static PrimaryLog ask(
             NodeDialer dialer, ClusterSpec spec, String node, int timeline, Duration timeout) {

@@ -10,11 +10,11 @@ import io.pgbaton.connect.node.Session;
 import java.time.Duration;
 
 /**
- * Where the primary's files and sockets are on its own host, as it says itself: what a backup tool
- * there has to be told.
+ * The primary's address, and the data and socket directories that it reports for its own host. A
+ * backup tool needs these to copy it.
  *
- * @param system the database's own number, which a copy shares
- * @param control whom it lets copy it
+ * @param system the database system identifier, which copies of the database share
+ * @param control the role that is allowed to copy the server
  */
 public record PrimaryServer(
         String node,
@@ -34,9 +34,9 @@ public record PrimaryServer(
             """;
 
     /**
-     * Asks the node.
+     * Queries the primary for its directories and system identifier.
      *
-     * @throws BackupTrouble where it does not answer, or is a standby
+     * @throws BackupTrouble if the node does not respond or is a standby
      */
     public static PrimaryServer ask(
             NodeDialer dialer, ClusterSpec spec, String node, Duration timeout) {
@@ -59,7 +59,7 @@ public record PrimaryServer(
         }
     }
 
-    /** Of the control role, to look. */
+    /** Returns the control role's login for queries that do not take the node's lock. */
     static Login login(ClusterSpec spec) {
         ClusterSpec.Role control = spec.credentials().control();
         return Login.look(control, ControlSession.DATABASE);

@@ -13,71 +13,71 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A program of PostgreSQL's or a backup tool's, run to its end. Neither works as root: where this
- * process is root, they are started as {@link CopyOwner}.
+ * Runs a PostgreSQL program or a backup tool to completion. Neither runs as root, so a root process
+ * starts them as the {@link CopyOwner}.
  */
 public final class Program {
 
     private static final Duration GOOD_ORDER = Duration.ofSeconds(5);
     private static final long LOOK_MILLIS = 200;
 
-    /** In bytes; a list of 350,000 WAL files has less. */
+    /** The maximum output size in bytes, enough for a listing of 350,000 WAL files. */
     private static final int MOST = 64 << 20;
 
     private Program() {}
 
     /**
-     * How it ended.
+     * The exit status and output of a program.
      *
-     * @param output what it printed, errors included
+     * @param output standard output and standard error combined
      */
     public record Ended(int status, String output) {
 
-        /** Whether it says that all is well. */
+        /** Returns whether the exit status is 0. */
         public boolean good() {
             return status == 0;
         }
     }
 
     /**
-     * How long a program is waited for. A share that does not answer stops whoever reads it, and no
-     * program has a limit of its own for that.
+     * The timeout for an external program. An unresponsive network share blocks any process that
+     * reads it, and none of the programs has its own timeout for that.
      *
-     * @param idle whether only the time counts in which it does nothing
+     * @param idle whether only the time in which the program is idle counts
      */
     public record Limit(Duration time, boolean idle) {
 
-        /** For an answer. */
+        /** The timeout for a short command. */
         public static final Limit ANSWER = new Limit(Duration.ofMinutes(5), false);
 
-        /** For a single file, of whichever size. */
+        /** The idle timeout for reading a single file of any size. */
         public static final Limit FILE = new Limit(Duration.ofMinutes(5), true);
 
         /**
-         * For a whole database, which takes hours: longer than pgBackRest itself waits for a
-         * checkpoint, or for its other processes.
+         * The idle timeout for work on a whole database, which can take hours. It is longer than
+         * pgBackRest's own timeouts for a checkpoint and for its other processes.
          */
         public static final Limit WORK = new Limit(Duration.ofHours(1), true);
     }
 
     /**
-     * Runs it as the {@link CopyOwner}; ended when the thread is interrupted.
+     * Runs a short command as the {@link CopyOwner}. Interrupting the thread terminates it.
      *
-     * @throws BackupTrouble where it cannot be started, does not end, or was interrupted
+     * @throws BackupTrouble if the program cannot be started, times out, or is interrupted
      */
     public static Ended run(List<String> words) {
         return run(words, Map.of(), Limit.ANSWER);
     }
 
     /**
-     * Runs a program as the {@link CopyOwner}, with more in its environment, where other users
-     * cannot read it.
+     * Runs a program as the {@link CopyOwner} with additional environment variables, which other
+     * users cannot read.
      */
     public static Ended run(List<String> words, Map<String, String> environment, Limit limit) {
         return ended(words.getFirst(), CopyOwner.words(words), environment, limit);
     }
 
-    /** Runs a program as whoever this process is. */
+    /** Runs a program as the user of this process. */
     static Ended asSelf(List<String> words) {
         return ended(words.getFirst(), words, Map.of(), Limit.WORK);
     }
@@ -85,7 +85,7 @@ public final class Program {
     private static Ended ended(
             String name, List<String> words, Map<String, String> environment, Limit limit) {
         Process process = start(words, environment);
-        // Read on another thread, so that an interrupt is heard.
+        // Read the output on another thread, so that this one can react to an interrupt.
         CompletableFuture<String> output = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> read(process, output));
         CompletableFuture<Ended> ended =
@@ -131,7 +131,10 @@ public final class Program {
         }
     }
 
-    /** What the environment has for these programs is meant for others. */
+    /**
+     * Removes the inherited {@code PG*} environment variables, which are meant for other programs,
+     * and sets the C locale.
+     */
     static void clean(ProcessBuilder builder) {
         builder.environment()
                 .keySet()
@@ -149,12 +152,15 @@ public final class Program {
                 output.completeExceptionally(new IOException("too much"));
             }
         } catch (IOException e) {
-            // It was ended; whoever ended it knows why.
+            // The program was terminated, and the code that terminated it reports why.
             output.complete("");
         }
     }
 
-    /** Ends it with all that it has started: asked first, so that it can tidy up. */
+    /**
+     * Terminates a process and all its descendants. Sends SIGTERM first, so that the process can
+     * clean up.
+     */
     static void end(Process process) {
         List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
         process.destroy();

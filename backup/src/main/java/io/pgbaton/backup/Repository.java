@@ -7,17 +7,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a repository is worth: a backup counts when the cluster, as it is now, could be restored
- * from it. So its pages are sound, the log that it needs is there, and it lies on the present line;
- * the same holds for the pages and the place of those that it is based on.
+ * Determines which backups in a repository are usable, meaning that the current cluster could be
+ * restored from them. A usable backup has no damaged pages, has all the WAL that it needs, and lies
+ * in the current timeline history. The backups that it depends on must also be undamaged and in
+ * that history.
  *
- * @param backups all, the oldest first
- * @param log of the present line
- * @param sent the last segment that the primary has archived, or thinks so; null: none yet
+ * @param backups all backups, oldest first
+ * @param log the archived WAL of the current timeline history
+ * @param sent the last segment that the primary reports as archived, or null if there is none yet
  */
 public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable String sent) {
 
-    /** Reads it. */
+    /** Lists the backups and WAL segments in a repository. */
     public static Repository read(BackupTool tool, PrimaryLog primary) {
         return new Repository(
                 tool.list(),
@@ -25,7 +26,7 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
                 primary.sent());
     }
 
-    /** Those that count, the oldest first. */
+    /** Returns the usable backups, oldest first. */
     public List<TakenBackup> usable() {
         BackupChains chains = new BackupChains(backups);
         return backups.stream().filter(backup -> counts(backup, chains)).toList();
@@ -39,16 +40,16 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
     }
 
     /**
-     * Whether an incremental backup is of use: the tools take the newest for its base, whatever
-     * that is worth.
+     * Returns whether the newest backup is usable as the base of an incremental one. The tools
+     * always use the newest backup as the base, even if it is unusable.
      */
     public boolean hasBase() {
         return !backups.isEmpty() && usable().contains(backups.getLast());
     }
 
     /**
-     * The oldest full backup that is kept where so many that count are; empty where there are not
-     * more, so that nothing is to be removed.
+     * Returns the oldest full backup to retain in order to keep {@code keep} usable ones, or empty
+     * if nothing needs to be deleted.
      */
     public Optional<TakenBackup> oldestKept(int keep) {
         List<TakenBackup> full = usable().stream().filter(TakenBackup::full).toList();
@@ -58,21 +59,21 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
                 .filter(oldest -> !oldest.equals(backups.getFirst()));
     }
 
-    /** Backups that do not count, and are kept besides. */
+    /** Returns the unusable backups, which are retained in addition to the usable ones. */
     public List<TakenBackup> useless() {
         List<TakenBackup> usable = usable();
         return backups.stream().filter(backup -> !usable.contains(backup)).toList();
     }
 
     /**
-     * Whether there are backups without damaged pages, and none can be restored all the same: the
-     * log that they need has gone, or the cluster has left their line.
+     * Returns whether no backup is usable although some have no damaged pages. Either the WAL that
+     * they need is missing, or they are not in the cluster's timeline history.
      */
     public boolean worthless() {
         return usable().isEmpty() && backups.stream().anyMatch(TakenBackup::sound);
     }
 
-    /** The first segment that is missing since the newest backup that counts. */
+    /** Returns the first missing WAL segment since the newest usable backup. */
     public Optional<String> hole() {
         List<TakenBackup> usable = usable();
         if (usable.isEmpty() || sent == null) {
@@ -81,7 +82,7 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
         return log.missing(usable.getLast().start(), sent);
     }
 
-    /** The segments since the newest backup that counts, each with its file. */
+    /** Returns the file for each WAL segment since the newest usable backup. */
     public SortedMap<String, String> newest() {
         List<TakenBackup> usable = usable();
         return usable.isEmpty() ? new TreeMap<>() : log.since(usable.getLast().start());

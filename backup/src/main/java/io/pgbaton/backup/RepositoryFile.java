@@ -3,15 +3,15 @@ package io.pgbaton.backup;
 import io.pgbaton.cluster.spec.Backup;
 import java.nio.file.Files;
 
-/** The backup tool's own configuration, which says where the repository is. */
+/** Checks for the backup tool's configuration file, which specifies the repository's location. */
 final class RepositoryFile {
 
     private RepositoryFile() {}
 
     /**
-     * Looks whether this host has it.
+     * Checks that the backup tool's configuration file is readable on this host.
      *
-     * @throws BackupTrouble where it has not
+     * @throws BackupTrouble if it is not
      */
     static void require(Backup backup) {
         if (!Files.isReadable(backup.repository())) {

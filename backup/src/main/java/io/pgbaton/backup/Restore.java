@@ -22,20 +22,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a copy of a cluster beside it, from the repository alone:
+ * Restores a separate copy of a cluster, using only the repository:
  *
  * <ol>
- *   <li>the newest backup of the sealed line that ended before the wanted moment is unpacked,
- *       tablespaces beside it and never where they were;
- *   <li>it gets settings of its own;
- *   <li>it is opened in {@linkplain CopyServer seclusion}, and replays the log of the sealed
- *       timeline, as it is {@linkplain WalSupply handed} to it;
- *   <li>it is asked how far it came, and shut down.
+ *   <li>Unpacks the newest backup in the sealed timeline's history that ended before the recovery
+ *       target. Tablespaces go next to the copy, never to their original location.
+ *   <li>Gives the copy its own configuration.
+ *   <li>Starts the copy in {@linkplain CopyServer isolation}, and replays the sealed timeline's
+ *       WAL, which {@link WalSupply} provides.
+ *   <li>Queries how far recovery got, and shuts the copy down.
  * </ol>
  *
- * @param timeline the cluster's sealed one: what another has written is not of the cluster
- * @param progress told of each step
- * @param archiver asked before a file is declared missing in the repository
+ * @param timeline the cluster's sealed timeline; WAL outside its history is not part of the cluster
+ * @param progress receives a message for each step
+ * @param archiver consulted before a file is declared missing from the repository
  */
 public record Restore(
         ClusterSpec spec, int timeline, Consumer<String> progress, Archiver archiver) {
@@ -52,7 +52,10 @@ public record Restore(
         boolean await(String file, BooleanSupplier arrived);
     }
 
-    /** From the repository as it is, without waiting for a primary. */
+    /**
+     * Creates a restore that uses the repository's current contents, without waiting for a primary
+     * to archive.
+     */
     public Restore(ClusterSpec spec, int timeline, Consumer<String> progress) {
         this(spec, timeline, progress, (file, arrived) -> false);
     }
@@ -69,10 +72,10 @@ public record Restore(
                     + "), (select rolname from pg_roles where oid = 10)";
 
     /**
-     * Makes it, from the first repository that leads there.
+     * Restores a copy from the first repository from which the recovery target can be reached.
      *
-     * @param until the last commits that it is to have are of then; null: all that there are
-     * @throws BackupTrouble where it cannot be done; the folder is left for a look then
+     * @param until the recovery target time, or null to recover to the end of the archived WAL
+     * @throws BackupTrouble if the restore fails; the directory is then kept for inspection
      */
     public Restored to(Path folder, @Nullable Instant until) {
         Path data = free(folder);
@@ -91,9 +94,9 @@ public record Restore(
     }
 
     /**
-     * Where it can come from.
+     * Returns the repositories to restore from.
      *
-     * @throws BackupTrouble where this host lacks anything to read them with
+     * @throws BackupTrouble if the backup tool or its configuration is missing on this host
      */
     public List<BackupTool> repositories() {
         BackupTool tool = BackupTool.of(Objects.requireNonNull(spec.backup()));
@@ -102,12 +105,13 @@ public record Restore(
     }
 
     /**
-     * The backup that a restore in place would begin with, of the first repository that has one.
+     * Returns the backup that an in-place restore would start from, in the first repository that
+     * has a suitable one.
      *
-     * @param until null: the log's end
-     * @throws Tablespaces where it has any
-     * @throws NoBackup where all of them can be read, and none has one
-     * @throws BackupTrouble where one cannot be read, and no other has one
+     * @param until the recovery target time, or null for the end of the archived WAL
+     * @throws Tablespaces if that backup has tablespaces
+     * @throws NoBackup if all repositories are readable and none has a suitable backup
+     * @throws BackupTrouble if a repository is unreadable and no other has a suitable backup
      */
     public TakenBackup first(@Nullable Instant until) {
         BackupTrouble trouble = null;
@@ -127,7 +131,7 @@ public record Restore(
         throw Objects.requireNonNull(trouble);
     }
 
-    /** Makes the copy from this repository alone. */
+    /** Restores a copy from the given repository only. */
     public Restored from(BackupTool tool, Path data, @Nullable Instant until) {
         try {
             return from(tool, data, until, Set.of(), true);
@@ -143,8 +147,10 @@ public record Restore(
     }
 
     /**
-     * @param dropped databases that are to be there again
-     * @param strict whether one that has lost files ends it
+     * Makes one attempt to restore a copy.
+     *
+     * @param dropped partly dropped databases to make valid again
+     * @param strict whether a partly dropped database with missing files aborts the attempt
      */
     private Restored from(
             BackupTool tool,
@@ -176,7 +182,7 @@ public record Restore(
             ArchivedWal archived = archived(tool, backup, data, programs.segmentSize(data));
             useless = useless(backup, archived);
             if (useless.isEmpty()) {
-                // That of the backup needs no history.
+                // Recovering on the backup's own timeline needs no history file.
                 String goal = backup.timeline() == timeline ? "current" : "" + timeline;
                 new CopySettings(data).recover(until, goal, archived.segmentSize());
                 return opened(
@@ -189,7 +195,10 @@ public record Restore(
                 "no backup can be restored: " + useless + "; take one: pgbaton backup now");
     }
 
-    /** A tool that uploads several segments at once leaves gaps, which close within moments. */
+    /**
+     * Lists the archived WAL, and lists it again after waiting for the archiver if there is a gap.
+     * A tool that uploads segments in parallel leaves short-lived gaps.
+     */
     private ArchivedWal archived(BackupTool tool, TakenBackup backup, Path data, long segmentSize) {
         TimelineHistory line = line(tool, backup, data);
         ArchivedWal listed = ArchivedWal.of(tool.segments(), line, segmentSize);
@@ -200,7 +209,10 @@ public record Restore(
         return ArchivedWal.of(tool.segments(), line, segmentSize).upTo(listed.newest());
     }
 
-    /** Why a backup does not lead to the cluster's present line; empty where it does. */
+    /**
+     * Returns the reason why a backup cannot be recovered to the cluster's current timeline, or an
+     * empty string if it can.
+     */
     private static String useless(TakenBackup backup, ArchivedWal archived) {
         if (!archived.line().reaches(backup.timeline(), backup.end())) {
             return backup.label() + " ends past the point where the cluster left its timeline";
@@ -232,7 +244,7 @@ public record Restore(
         try (WalSupply supply = new WalSupply(data, tool, archived);
                 CopyServer server = CopyServer.start(data, programs, secluded)) {
             String[] state = state(server, supply, until);
-            // Nothing is lost of all that there is.
+            // Without a recovery target, never go back: all archived commits must be kept.
             HalfDropped.check(
                     server, state[3], dropped, strict && until != null ? time(state[1]) : null);
             restored =
@@ -252,8 +264,9 @@ public record Restore(
     }
 
     /**
-     * The log may make a tablespace that the backup does not have, where the cluster has it: the
-     * replay ends there, unless the copy cannot write to that folder anyway.
+     * Makes {@code pg_tblspc} writable or read-only. WAL replay may create a tablespace that is not
+     * in the backup, in the cluster's own tablespace directory. A read-only {@code pg_tblspc} stops
+     * replay there; this is unnecessary for an isolated copy, which cannot write to that directory.
      */
     private static void allowTablespaces(Path data, boolean allowed) {
         Path links = data.resolve("pg_tblspc");
@@ -273,10 +286,11 @@ public record Restore(
     }
 
     /**
-     * Looks whether a copy may go there: nothing is there, or an older copy, which is replaced.
+     * Checks that a directory can receive a copy: it must be absent, empty, or hold an earlier
+     * copy, which will be replaced.
      *
-     * @return the same folder, without links on the way
-     * @throws BackupTrouble where there is anything else
+     * @return the directory's path with symbolic links resolved
+     * @throws BackupTrouble if the directory contains anything else
      */
     public static Path free(Path folder) {
         Path data = CopyPlace.real(folder);
@@ -284,15 +298,18 @@ public record Restore(
         return data;
     }
 
-    /** Whether a restore has begun in a folder, so that another one goes on with what is there. */
+    /**
+     * Returns whether a restore has already started in a directory, so that another one will reuse
+     * its contents.
+     */
     public static boolean begun(Path folder) {
         return new CopyPlace(CopyPlace.real(folder)).begun();
     }
 
     /**
-     * Makes a copy what a node of the cluster starts with: the settings are the cluster's again,
-     * and nothing of the restore is left. The repository has yet to get the history of its
-     * timeline, which nobody has archived.
+     * Converts a restored copy into the data directory of a cluster node. Restores the cluster's
+     * configuration and deletes the restore's own files. Also marks the new timeline's history file
+     * for archiving, because the repository does not have it yet.
      */
     public static void handOver(Path data) {
         new CopySettings(data).ofTheCluster();
@@ -320,7 +337,10 @@ public record Restore(
         }
     }
 
-    /** The newest timeline that a repository has any log of: only sealed ones are archived. */
+    /**
+     * Returns the newest timeline for which a repository has WAL or a backup. Only sealed timelines
+     * are archived.
+     */
     public static int newestTimeline(BackupTool tool) {
         return Stream.concat(
                         tool.segments().keySet().stream()
@@ -334,8 +354,8 @@ public record Restore(
     }
 
     /**
-     * The history of the cluster's timeline. A repository that is younger than the timeline never
-     * gets it, and has backups of that timeline only.
+     * Fetches the history of the cluster's timeline. A repository created after the timeline began
+     * never receives the history file, but then has only backups of that timeline.
      */
     private TimelineHistory line(BackupTool tool, TakenBackup backup, Path data) {
         if (timeline == 1) {
@@ -374,7 +394,9 @@ public record Restore(
         }
     }
 
-    /** How far it came, once it has opened. */
+    /**
+     * Waits for recovery to finish, and returns the columns of the query that shows how far it got.
+     */
     private String[] state(CopyServer server, WalSupply supply, @Nullable Instant until) {
         String user = spec.credentials().control().user();
         while (true) {
@@ -385,7 +407,7 @@ public record Restore(
             if (!server.runs()) {
                 throw ended(server, supply);
             }
-            // The data may be older than the role.
+            // The restored data may predate the control role.
             Optional<String> state =
                     server.ask(user, "postgres", STATE)
                             .or(() -> server.ask(CopyOwner.NAME, "postgres", STATE));
@@ -424,7 +446,10 @@ public record Restore(
                                 .orElse("; take a backup: pgbaton backup now"));
     }
 
-    /** PostgreSQL stops before the first commit that is later, so there must be one. */
+    /**
+     * Returns a hint with the latest reachable recovery target. The target is just before the last
+     * commit, because PostgreSQL needs to see a later commit to stop.
+     */
     private static String before(Instant newest) {
         Instant last = newest.minus(1, ChronoUnit.MICROS).truncatedTo(ChronoUnit.MILLIS);
         return "; the last moment before it: pgbaton restore --time " + last;

@@ -6,16 +6,17 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of the cluster that was opened once, and is shut down in good order.
+ * A restored copy of the cluster that has completed recovery and was shut down cleanly.
  *
- * @param data its data directory
- * @param backup the label of the one that it began with
- * @param timeline whose log was replayed
- * @param newest when the last transaction that it has was committed; null: it has none but those of
- *     the backup
- * @param heartbeat the newest one of pgbaton's monitors that it has; null: none
- * @param superuser the role that made the database, and may do everything
- * @param pgCtl the program that starts it, of its version
+ * @param data the copy's data directory
+ * @param backup the label of the backup that the restore started from
+ * @param timeline the timeline whose WAL was replayed
+ * @param newest the commit time of the last replayed transaction, or null if the copy has only the
+ *     backup's transactions
+ * @param heartbeat the time of the newest health-monitor heartbeat in the copy, or null if there is
+ *     none
+ * @param superuser the bootstrap superuser
+ * @param pgCtl the {@code pg_ctl} program of the copy's PostgreSQL version
  */
 public record Restored(
         Path data,
@@ -27,7 +28,7 @@ public record Restored(
         String superuser,
         String pgCtl) {
 
-    /** The command that starts it, for whoever has restored it. */
+    /** Returns the shell command with which the user can start the copy. */
     public String start() {
         return "%s%s -D %s -l %3$s/log -w start"
                 .formatted(

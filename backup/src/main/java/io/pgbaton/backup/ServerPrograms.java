@@ -7,23 +7,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PostgreSQL's own programs on this host, of one major version.
+ * Locates the PostgreSQL server programs of one major version on this host.
  *
- * @param folder where they are; null: on the PATH
+ * @param folder their directory, or null if they are on the PATH
  */
 public record ServerPrograms(@Nullable Path folder) {
 
     private static final List<String> PLACES =
             List.of("/usr/lib/postgresql/%s/bin", "/usr/pgsql-%s/bin");
 
-    /** Where the packages of Debian and of Red Hat put them, else on the PATH. */
+    /** Returns the programs for a data directory's major version. */
     public static ServerPrograms of(Path data) {
         return ofVersion(version(data));
     }
 
     /**
-     * The programs of a major version: where the packages of Debian and of Red Hat put them, else
-     * on the PATH.
+     * Returns the programs of a major version. Searches the directories of the Debian and Red Hat
+     * packages, then the PATH.
      */
     public static ServerPrograms ofVersion(String major) {
         return PLACES.stream()
@@ -58,12 +58,12 @@ public record ServerPrograms(@Nullable Path folder) {
         }
     }
 
-    /** Where one is. */
+    /** Returns the path of a program, or only its name if it is on the PATH. */
     public String path(String program) {
         return folder == null ? program : folder.resolve(program).toString();
     }
 
-    /** The size of a WAL segment in bytes, as the copy's control file has it. */
+    /** Returns the WAL segment size in bytes, from the copy's control file. */
     public long segmentSize(Path data) {
         Program.Ended ended = Program.run(List.of(path("pg_controldata"), "--pgdata=" + data));
         return ended.output()

@@ -9,22 +9,24 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which standbys a backup may burden: those that the cluster can lose without a commit waiting for
- * them.
+ * Selects the standbys from which a backup may be taken: those that the cluster can lose without
+ * blocking synchronous commits.
  */
 final class SpareStandbys {
 
-    /** In bytes; a backup begins once the standby has replayed all that was written before it. */
+    /**
+     * The maximum replay lag in bytes. A backup starts only after the standby has replayed all
+     * earlier WAL.
+     */
     static final long MOST_BEHIND = 256L << 20;
 
     private SpareStandbys() {}
 
     /**
-     * Their names, the most dispensable one first: one that acknowledges no commits or never
-     * becomes primary, then the one that would become it last.
+     * Returns the names of the suitable standbys, least important first. Non-voters and standbys
+     * that cannot be promoted come first, then those with the lowest promotion priority.
      *
-     * @param behind the standbys that stream from the sealed primary, each with the bytes that it
-     *     has still to replay
+     * @param behind the replay lag in bytes of each standby that streams from the sealed primary
      */
     static List<String> of(ClusterSpec spec, Topology topology, Map<String, Long> behind) {
         return spec.nodes().stream()
@@ -42,7 +44,7 @@ final class SpareStandbys {
         return node.promotable() && topology.voters().contains(node.name());
     }
 
-    /** Whether the others are enough for each rule. */
+    /** Returns whether the other streaming standbys satisfy every quorum rule without this node. */
     private static boolean spared(String node, Topology topology, Set<String> streaming) {
         Set<String> others = new TreeSet<>(streaming);
         others.remove(node);

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A standby whose files a backup copies in place of the primary's, and where they are on its own
- * host.
+ * A standby from which a backup is taken instead of the primary, with its data and socket
+ * directories on its own host.
  */
 public record StandbyServer(String node, String host, int port, String data, String sockets) {
 
@@ -25,7 +25,10 @@ public record StandbyServer(String node, String host, int port, String data, Str
              where state = 'streaming' and replay_lsn is not null
             """;
 
-    /** One that replays late, or not at all, would keep the backup waiting. */
+    /**
+     * Selects a standby's directories and whether it is streaming and replaying. Delayed or paused
+     * replay would block the backup.
+     */
     private static final String PLACES =
             """
             select current_setting('data_directory') as data,
@@ -37,9 +40,9 @@ public record StandbyServer(String node, String host, int port, String data, Str
             """;
 
     /**
-     * The one that the cluster can best spare; empty where there is none.
+     * Returns the suitable standby that the cluster depends on least, or empty if there is none.
      *
-     * @throws BackupTrouble where the primary does not answer
+     * @throws BackupTrouble if the primary does not respond
      */
     public static Optional<StandbyServer> spare(
             NodeDialer dialer, ClusterSpec spec, Topology topology, Duration timeout) {
@@ -70,7 +73,10 @@ public record StandbyServer(String node, String host, int port, String data, Str
         }
     }
 
-    /** Empty where it does not follow the sealed timeline by now, or does not answer. */
+    /**
+     * Queries a standby for its directories. Returns empty if it is not replaying the sealed
+     * timeline or does not respond.
+     */
     private static Optional<StandbyServer> ask(
             NodeDialer dialer,
             ClusterSpec spec,

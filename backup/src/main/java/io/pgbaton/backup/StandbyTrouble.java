@@ -1,12 +1,17 @@
 package io.pgbaton.backup;
 
-/** A backup could not begin at the standby that was to be copied; the primary is there still. */
+/**
+ * Thrown when a backup cannot start on the chosen standby. The backup can still be taken from the
+ * primary.
+ */
 public final class StandbyTrouble extends BackupTrouble {
 
     private static final long serialVersionUID = 1L;
 
     /**
-     * @param why in the tool's words
+     * Creates the exception.
+     *
+     * @param why the backup tool's error message
      */
     public StandbyTrouble(String node, String why) {
         super(node + " cannot be copied: " + why);

@@ -4,21 +4,27 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Keeps this process's own commands apart where they lock a stanza: pgBackRest does not wait for
- * its lock, and ends with an error instead.
+ * Prevents this process from creating a stanza while another of its pgBackRest commands holds the
+ * stanza's lock. pgBackRest fails instead of waiting for the lock.
  */
 final class StanzaTurns {
 
     private final Set<String> working = new HashSet<>();
 
-    /** Makes a stanza. Where one is worked in, it is there. */
+    /**
+     * Runs the command that creates a stanza, unless the stanza is in use and therefore already
+     * exists.
+     */
     synchronized void make(String stanza, Runnable command) {
         if (!working.contains(stanza)) {
             command.run();
         }
     }
 
-    /** Works in a stanza, for hours if need be, once nobody makes it any more. */
+    /**
+     * Runs a command that locks a stanza, possibly for hours, after any running stanza creation has
+     * finished.
+     */
     void work(String stanza, Runnable command) {
         synchronized (this) {
             working.add(stanza);

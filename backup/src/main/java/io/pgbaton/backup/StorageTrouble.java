@@ -11,14 +11,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Why the place of a repository cannot be read or written: S3 above all.
+ * Explains why a repository's storage, usually S3, cannot be read or written.
  *
- * @param advice what is wrong, and what can be done
- * @param cause pgBackRest's own words, and those of the server's answer that hold no secret
+ * @param advice the problem and how to fix it
+ * @param cause pgBackRest's own message, and the parts of the server's response that contain no
+ *     secrets
  */
 record StorageTrouble(String advice, String cause) {
 
-    /** What is told by a line of pgBackRest's; the words name what the line names. */
+    /**
+     * A pattern for a line of pgBackRest's output, and the advice for it. The pattern's first group
+     * is inserted into the advice.
+     */
     private record Sign(Pattern line, String advice) {
 
         static Sign of(String line, String advice) {
@@ -77,7 +81,10 @@ record StorageTrouble(String advice, String cause) {
     private static final Pattern CODE = Pattern.compile("<Code>(\\w+)</Code>");
     private static final Pattern MESSAGE = Pattern.compile("<Message>([^<]*)</Message>");
 
-    /** S3 refuses who is 15 minutes off. */
+    /**
+     * The clock difference that is treated as the cause of a rejection. S3 rejects clients whose
+     * clock is off by 15 minutes.
+     */
     private static final Duration SKEW = Duration.ofMinutes(14);
 
     private static final String KEY =
@@ -91,10 +98,10 @@ record StorageTrouble(String advice, String cause) {
             "has no room left for the repository; raise the bucket's quota, or keep fewer backups";
 
     /**
-     * Finds it in an error.
+     * Recognizes a storage problem in a pgBackRest error.
      *
-     * @param said lines and all
-     * @param now to be compared with the server's clock
+     * @param said the complete error text, with all its lines
+     * @param now the local time, to compare with the server's clock
      */
     static Optional<StorageTrouble> in(String said, Instant now) {
         Matcher refused = REFUSED.matcher(said);
@@ -117,7 +124,10 @@ record StorageTrouble(String advice, String cause) {
                                         .orElse("")));
     }
 
-    /** An answer to HEAD has no code; the status alone leaves more causes open. */
+    /**
+     * Returns the advice for an S3 error code. A response to HEAD has no error code, and the HTTP
+     * status alone gives less specific advice.
+     */
     private static String advice(String code, String status, boolean skewed) {
         return switch (code) {
             case "InvalidAccessKeyId" ->

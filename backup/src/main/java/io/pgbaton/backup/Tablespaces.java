@@ -6,7 +6,10 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import java.time.Duration;
 
-/** A cluster has some, so that it cannot be restored in place: they would have to move as well. */
+/**
+ * Thrown when a cluster has tablespaces and so cannot be restored in place, which would require
+ * moving them too.
+ */
 public final class Tablespaces extends BackupTrouble {
     private static final long serialVersionUID = 1L;
 
@@ -19,7 +22,7 @@ public final class Tablespaces extends BackupTrouble {
                         + " --to, and take from there what is needed");
     }
 
-    /** Whether a node has some, as far as it answers. */
+    /** Returns whether a node has user-defined tablespaces, or false if it does not respond. */
     public static boolean on(NodeDialer dialer, ClusterSpec spec, String node, Duration timeout) {
         try (Session session =
                 dialer.connect(

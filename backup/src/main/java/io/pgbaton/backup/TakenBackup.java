@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A backup in the repository.
  *
- * @param label its name there
- * @param timeline that it was taken on
- * @param end of the log that it needs at least
- * @param size of the database, in bytes
- * @param stored what it takes in the repository, in bytes
- * @param sound whether no page of it had a wrong checksum
- * @param full whether it needs no other
- * @param start of the log that it needs
- * @param base the label of the one that it has the changes since; null: it is full, or the tool
- *     does not say
+ * @param label the backup's name in the repository
+ * @param timeline the timeline on which it was taken
+ * @param end the end of the WAL that it needs to become consistent
+ * @param size the database size in bytes
+ * @param stored its size in the repository, in bytes
+ * @param sound whether all page checksums were correct
+ * @param full whether it is a full backup, which depends on no other
+ * @param start the start of the WAL that it needs
+ * @param base the label of the backup that it depends on, or null if it is full or the tool does
+ *     not report the base
  */
 public record TakenBackup(
         String label,
@@ -32,10 +32,10 @@ public record TakenBackup(
         Lsn start,
         @Nullable String base) {
 
-    /** The tools tell the second in which a backup ended, not when in it. */
+    /** The precision with which the backup tools report a backup's end time. */
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    /** The first moment that a restore of it leads to. */
+    /** Returns the earliest recovery target time that can be reached from this backup. */
     public Instant leadsTo() {
         return ended.plus(SECOND);
     }

@@ -5,18 +5,19 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which backups a restore may begin with. */
+/** Selects the backups that a restore can start from. */
 final class UsableBackups {
 
     private UsableBackups() {}
 
     /**
-     * Those that were complete by then, the newest first; those with damaged pages at last, since
-     * the log leads from a sound one to the same moment. One whose base has gone is none.
+     * Returns the backups that were complete by the recovery target, newest first. Backups with
+     * damaged pages come last, because an older intact backup reaches the same target by replaying
+     * WAL. Backups whose base is missing are omitted.
      *
-     * @param backups all of one repository
-     * @param until null: the log's end
-     * @throws NoBackup where there is none; says from when on there is one
+     * @param backups all backups in one repository
+     * @param until the recovery target time, or null for the end of the archived WAL
+     * @throws NoBackup if there is none; the message gives the earliest possible target
      */
     static List<TakenBackup> before(List<TakenBackup> backups, @Nullable Instant until) {
         BackupChains chains = new BackupChains(backups);

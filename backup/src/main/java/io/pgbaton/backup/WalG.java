@@ -19,33 +19,41 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * WAL-G on this host. It reaches the repository as its own configuration file says, and copies the
- * primary over the replication protocol, so that it needs nothing but a login there.
+ * Runs WAL-G on this host. WAL-G accesses the repository as its configuration file specifies, and
+ * copies the primary over the replication protocol, so it needs only a login there.
  */
 final class WalG implements BackupTool {
 
-    /** The first that copies PostgreSQL 15 and later from another host (its release notes). */
+    /**
+     * The first version that can back up PostgreSQL 15 and later from a remote host (WAL-G release
+     * notes).
+     */
     private static final Runtime.Version OLDEST = Runtime.Version.parse("3.0.9");
 
     private static final Pattern VERSION = Pattern.compile("version v?([1-9]\\d*(?:\\.\\d+)*)");
 
-    /** Its status where the repository does not have what was asked for. */
+    /** WAL-G's exit status when the requested file is not in the repository. */
     private static final int MISSING = 74;
 
-    /** The repository's folder of segments. */
+    /** The repository directory that holds the WAL segments. */
     private static final String WAL = "wal_005";
 
     private static final String DATABASE = "postgres";
 
-    /** PostgreSQL's words at the end of a copy (basebackup.c). */
+    /**
+     * Part of the error that PostgreSQL reports at the end of a base backup with damaged pages
+     * (basebackup.c).
+     */
     private static final String WRONG_CHECKSUMS = "checksum verification failure";
 
-    /** Stands beside a copy while it is written. */
+    /**
+     * The file with the tablespace mapping, which exists next to a copy while it is being restored.
+     */
     private static final String PLACES = "places.json";
 
     private static final Map<String, String> NO_LOGIN = Map.of();
 
-    /** Its first error, of one line or more. */
+    /** Matches an error in WAL-G's output, which may span several lines. */
     private static final Pattern ERROR =
             Pattern.compile("(?ms)^ERROR: [\\d/]+ [\\d:.]+ (.*?)(?=^[A-Z]+: |\\z)");
 
@@ -74,17 +82,23 @@ final class WalG implements BackupTool {
         RepositoryFile.require(backup);
     }
 
-    /** Whether it says a version before that; one that was built from a branch says none. */
+    /**
+     * Returns whether the output of {@code --version} names an unsupported version. A build from a
+     * branch prints no version and is accepted.
+     */
     static boolean old(String printed) {
         Matcher version = VERSION.matcher(printed);
         return version.find() && Runtime.Version.parse(version.group(1)).compareTo(OLDEST) < 0;
     }
 
-    /** It needs no preparation. */
+    /** Does nothing, because a WAL-G repository needs no preparation. */
     @Override
     public void prepare(PrimaryServer primary) {}
 
-    /** WAL-G would mix the backups of several databases, and remove one's for the other's sake. */
+    /**
+     * Throws if the repository has backups of another database. WAL-G would mix the two, and expire
+     * one database's backups in favor of the other's.
+     */
     private void requireNoOther(PrimaryServer primary) {
         Set<String> others = new TreeSet<>(WalGOutput.systems(listed()));
         others.remove(primary.system());
@@ -100,8 +114,9 @@ final class WalG implements BackupTool {
     }
 
     /**
-     * Always a full one of the primary: a cluster file with WAL-G cannot ask for another.
-     * PostgreSQL ends the copy once the log that it needs is archived, somewhere.
+     * Takes a full backup of the primary; a cluster file cannot request any other kind with WAL-G.
+     * PostgreSQL finishes the backup once the required WAL is archived, but possibly to another
+     * repository, so this method checks for it.
      */
     @Override
     public void take(PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental) {
@@ -134,7 +149,10 @@ final class WalG implements BackupTool {
                 Program.Limit.WORK);
     }
 
-    /** PostgreSQL looks at each page that it sends, and ends the copy where one is damaged. */
+    /**
+     * Returns an empty list. PostgreSQL verifies each page that it sends, and fails the backup if
+     * one is damaged.
+     */
     @Override
     public List<String> damaged(TakenBackup backup) {
         return List.of();
@@ -194,8 +212,9 @@ final class WalG implements BackupTool {
     }
 
     /**
-     * It goes on with nothing: an older copy is removed first. Tablespaces that it were not told
-     * of, PostgreSQL would look for where the cluster has them.
+     * Restores a backup, after deleting any earlier copy, because WAL-G cannot reuse existing
+     * files. Tablespaces are remapped explicitly; otherwise PostgreSQL would use the cluster's own
+     * tablespace directories.
      */
     @Override
     public void restore(String label, Path data, Path tablespaces, boolean again) {
@@ -252,7 +271,8 @@ final class WalG implements BackupTool {
 
     @Override
     public boolean fetch(String file, Path data, Path to) {
-        // It would go on with later ones on its own, and tidy up where a server here has its own.
+        // By default WAL-G prefetches later segments, and cleans up a prefetch directory that a
+        // server on this host may be using.
         Map<String, String> alone =
                 Map.of("WALG_DOWNLOAD_CONCURRENCY", "1", "WALG_PREFETCH_DIR", data.toString());
         Program.Ended ended =
@@ -282,7 +302,7 @@ final class WalG implements BackupTool {
     private Program.Ended run(
             Map<String, String> environment, List<String> words, Program.Limit limit) {
         Map<String, String> all = new TreeMap<>(environment);
-        // It prints answers and errors then, and nothing else.
+        // At this level WAL-G prints only results and errors.
         all.put("WALG_LOG_LEVEL", "ERROR");
         return Program.run(command(words), all, limit);
     }

@@ -17,19 +17,22 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what WAL-G prints, and what it keeps beside its backups. */
+/** Parses WAL-G's output and the metadata that it stores with each backup. */
 final class WalGOutput {
 
-    /** A segment in the listing of a folder, whichever way it was compressed. */
+    /** Matches a WAL segment in a directory listing, with any compression suffix. */
     private static final Pattern SEGMENT =
             Pattern.compile("(?m)\\s(([0-9A-F]{24})(?:\\.[a-z0-9]+)?)\\s*$");
 
-    /** What it says where PostgreSQL ends a copy with an error, whose text it does not pass on. */
+    /**
+     * WAL-G's message when PostgreSQL aborts a backup with an error. WAL-G does not pass on the
+     * error text.
+     */
     private static final String ENDED = "got *pgproto3.ErrorResponse";
 
     private WalGOutput() {}
 
-    /** Its error in one line, with what to do where it does not say that. */
+    /** Returns a WAL-G error as one line, with added advice if the error hides the cause. */
     static String readable(String error) {
         String line = error.strip().replaceAll("\\s+", " ") + " (WAL-G)";
         return line.contains(ENDED)
@@ -38,7 +41,7 @@ final class WalGOutput {
                 : line;
     }
 
-    /** The backups that {@code backup-list --detail --json} prints, the oldest first. */
+    /** Returns the backups in the output of {@code backup-list --detail --json}, oldest first. */
     static List<TakenBackup> backups(String json) {
         List<TakenBackup> backups = new ArrayList<>();
         for (JsonNode backup : json(json)) {
@@ -48,19 +51,21 @@ final class WalGOutput {
         return backups;
     }
 
-    /** The databases that the same backups are of, by their system identifiers. */
+    /**
+     * Returns the database system identifier of each backup in the output of {@code backup-list}.
+     */
     static List<String> systems(String json) {
         List<String> systems = new ArrayList<>();
         json(json).forEach(backup -> systems.add(backup.path("system_identifier").asText()));
         return systems;
     }
 
-    /** The segment that a backup begins with, which its name has. */
+    /** Returns a backup's first WAL segment, which is part of its name. */
     static String firstSegment(TakenBackup backup) {
         return backup.label().replaceFirst("^base_([0-9A-F]{24}).*$", "$1");
     }
 
-    /** Warnings may stand before the answer, which is one line. */
+    /** Parses the one line of JSON in WAL-G's output, skipping any warnings before it. */
     private static JsonNode json(String printed) {
         return printed.lines()
                 .filter(line -> line.startsWith("[") || line.startsWith("{"))
@@ -84,7 +89,7 @@ final class WalGOutput {
                 null);
     }
 
-    /** The segments that {@code st ls} prints, each with its file. */
+    /** Returns the file for each WAL segment in the output of {@code st ls}. */
     static SortedMap<String, String> segments(String listing) {
         SortedMap<String, String> segments = new TreeMap<>();
         Matcher segment = SEGMENT.matcher(listing);
@@ -94,15 +99,15 @@ final class WalGOutput {
         return segments;
     }
 
-    /** Where a backup's description lies in the repository. */
+    /** Returns the repository path of a backup's sentinel file, which describes the backup. */
     static String description(String label) {
         return "basebackups_005/" + label + "_backup_stop_sentinel.json";
     }
 
     /**
-     * The numbers of the tablespaces of a backup.
+     * Returns the OIDs of a backup's tablespaces.
      *
-     * @param description the backup's own
+     * @param description the content of the backup's sentinel file
      */
     static Set<String> tablespaces(String description) {
         Set<String> numbers = new HashSet<>();
@@ -114,10 +119,10 @@ final class WalGOutput {
     }
 
     /**
-     * Says where a copy's tablespaces go, in the form that {@code backup-fetch --restore-spec}
-     * reads; empty where the backup has none.
+     * Returns the tablespace mapping for a copy, in the format of {@code backup-fetch
+     * --restore-spec}, or empty if the backup has no tablespaces.
      *
-     * @param description the backup's own
+     * @param description the content of the backup's sentinel file
      */
     static Optional<String> places(String description, Path data, Path tablespaces) {
         JsonNode original = json(description).path("Spec");

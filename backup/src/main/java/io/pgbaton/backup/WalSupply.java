@@ -11,16 +11,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands a recovering copy the log that it asks for. The copy itself reaches no repository: its
- * {@code restore_command} leaves a question in a folder and waits for the answer there. So a
- * repository that does not answer ends the recovery, where PostgreSQL would take it for the log's
- * end and open. A hole, or a damaged segment, is the log's end, and noted.
+ * Fetches the WAL files that a recovering copy requests. The copy itself has no access to the
+ * repository: its {@code restore_command} creates a request file in a directory, and waits for a
+ * response file there.
+ *
+ * <p>An unreachable repository therefore fails the recovery, whereas PostgreSQL would treat it as
+ * the end of the WAL and start up. A missing or damaged segment does end the WAL, and is recorded.
  */
 final class WalSupply implements AutoCloseable {
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** Within the copy's data directory, where PostgreSQL runs it. */
+    /**
+     * The directory for requests and responses, relative to the copy's data directory, where
+     * PostgreSQL runs {@code restore_command}.
+     */
     static final String NAME = "pgbaton-wal";
 
     /** The copy's {@code restore_command}. */
@@ -39,7 +44,7 @@ final class WalSupply implements AutoCloseable {
     private volatile @Nullable String newest;
 
     /**
-     * Begins to answer.
+     * Starts a thread that serves the copy's requests.
      *
      * @param data the copy's data directory
      */
@@ -51,19 +56,23 @@ final class WalSupply implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("wal-supply").start(this::serve);
     }
 
-    /** Why the copy gets no more; null while it does. */
+    /** Returns the error that stopped the supply of WAL, or null if there is none. */
     @Nullable String trouble() {
         return trouble;
     }
 
-    /** Which segment is missing or damaged, so that the log broke off; null: none. */
+    /**
+     * Returns a message that names the missing or damaged segment at which the WAL ended, or null
+     * if there is none.
+     */
     @Nullable String hole() {
         return hole;
     }
 
     /**
-     * Which segment is missing or damaged, once PostgreSQL has come to the log's end; null: none.
-     * PostgreSQL takes a damaged record for the end, and does not ask for what follows.
+     * Returns a message that names the missing or damaged segment once PostgreSQL has reached the
+     * end of the WAL, or null if there is none. PostgreSQL treats a damaged record as the end, and
+     * requests no later segments.
      */
     @Nullable String brokenOff() {
         String last = newest;

@@ -1,5 +1,6 @@
 /**
- * Backups of a cluster: when they are due, what stands of them in the store, how a copy is opened.
+ * Takes, restores and verifies a cluster's backups with pgBackRest or WAL-G, and checks WAL
+ * archiving.
  */
 @NullMarked
 package io.pgbaton.backup;

@@ -27,7 +27,7 @@ class ArchiveNeedsTest {
         assertThatCode(() -> require(ArchivingPrimary.good())).doesNotThrowAnyException();
     }
 
-    /** That is for the alert to tell: the backup waits for its log. */
+    /** The archive-behind alert reports a failing archiver; the backup just waits for its WAL. */
     @Test
     void shouldAcceptAPrimaryWhoseLastFileWasRefused() {
         // Given
@@ -59,19 +59,19 @@ class ArchiveNeedsTest {
         assertRefused("");
     }
 
-    /** Two nodes could archive at once. */
+    /** Without pgbaton-archive, two nodes could archive at once. */
     @Test
     void shouldRefuseACommandWithoutOurScript() {
         assertRefused("wal-g wal-push %p");
     }
 
-    /** The log goes to another repository than the backup. */
+    /** The WAL would go to a different repository than the backup. */
     @Test
     void shouldRefuseTheCommandOfAnotherTool() {
         assertRefused("pgbaton-archive \"%p\" pgbackrest --stanza=orders archive-push");
     }
 
-    /** In doubt nothing is copied. */
+    /** No backup is taken if the archiving settings cannot be checked. */
     @Test
     void shouldRefuseAPrimaryThatDoesNotAnswer() {
         // Given

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The script in a data directory of files that PostgreSQL would have there. */
+/** Tests the {@code pgbaton-archive} script in a simulated data directory. */
 class ArchiveScriptTest {
 
     private static final Path SCRIPT =
@@ -23,7 +23,7 @@ class ArchiveScriptTest {
 
     @TempDir Path data;
 
-    /** How it ended. */
+    /** The script's exit status and output. */
     private record Ended(int status, String said) {}
 
     @BeforeEach
@@ -103,7 +103,9 @@ class ArchiveScriptTest {
                         "000000010000000000000001.done");
     }
 
-    /** pgBackRest ends with 45 where it has the segment with another content. */
+    /**
+     * pgBackRest exits with 45 if the repository already has the segment with different content.
+     */
     @ParameterizedTest
     @CsvSource({
         "000000010000000000000009, 45, 0",

@@ -13,7 +13,7 @@ class ArchivedWalTest {
 
     private static final long MEGABYTE = 1 << 20;
 
-    /** Timeline 1 was left within segment 5. */
+    /** A history in which the cluster switched from timeline 1 to 2 within segment 5. */
     private static final TimelineHistory LINE =
             new TimelineHistory(2, List.of(new TimelineHistory.Switch(1, Lsn.parse("0/500128"))));
 
@@ -30,7 +30,7 @@ class ArchivedWalTest {
         assertThat(archived.hole(segment(2, 8))).isEmpty();
     }
 
-    /** PostgreSQL asks for a segment on its newest timeline first. */
+    /** PostgreSQL first requests each segment on the newest timeline. */
     @Test
     void shouldTakeASegmentOfAnyTimelineOfTheLine() {
         // When
@@ -40,7 +40,7 @@ class ArchivedWalTest {
         assertThat(archived.hole(segment(2, 4))).isEmpty();
     }
 
-    /** An old primary that came back may have archived some more. */
+    /** An old primary that restarted may have archived further segments on its timeline. */
     @Test
     void shouldPassOverWhatWasWrittenPastTheFork() {
         // When
@@ -64,7 +64,7 @@ class ArchivedWalTest {
         assertThat(archived.hole(next)).isPresent();
     }
 
-    /** PostgreSQL takes a damaged record for the log's end. */
+    /** PostgreSQL treats a damaged record as the end of the WAL. */
     @Test
     void shouldTellADamagedSegmentFromTheEnd() {
         // When

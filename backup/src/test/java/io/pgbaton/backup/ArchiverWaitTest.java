@@ -10,7 +10,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Twenty seconds pass with each poll of pg_stat_archiver. */
+/**
+ * Tests {@link ArchiverWait} with a clock that advances 20 seconds with each poll of
+ * pg_stat_archiver.
+ */
 class ArchiverWaitTest {
 
     private static final String HISTORY = "00000002.history";
@@ -56,7 +59,10 @@ class ArchiverWaitTest {
                 .isTrue();
     }
 
-    /** An archiver that has archived one more of these files at each poll, and then stalls. */
+    /**
+     * Returns a wait on a fake archiver that archives one more of these files at each poll, and
+     * then stalls.
+     */
     private ArchiverWait archiving(String... files) {
         FakeSession primary =
                 new FakeSession() {

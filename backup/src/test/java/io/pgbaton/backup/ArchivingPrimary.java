@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session on a primary that says how it archives, as a test has it. Its segments have 1 MB, and
- * it left timeline 1 at 0/500000.
+ * A fake session to a primary whose archiving settings a test chooses. The primary has 1 MB WAL
+ * segments, and left timeline 1 at 0/500000.
  */
 public final class ArchivingPrimary extends FakeSession {
 
@@ -27,25 +27,26 @@ public final class ArchivingPrimary extends FakeSession {
         this.refused = refused;
     }
 
-    /** It archives by WAL-G. */
+    /** Returns a primary that archives successfully with WAL-G. */
     public static ArchivingPrimary good() {
         return with(COMMAND);
     }
 
-    /** It runs this to archive. */
+    /** Returns a primary with the given {@code archive_command}. */
     public static ArchivingPrimary with(String command) {
         return new ArchivingPrimary("on", false, command, null);
     }
 
-    /** It archives by WAL-G, which refuses this file. */
+    /** Returns a primary on which WAL-G fails to archive the given file. */
     public static ArchivingPrimary refusing(String file) {
         return new ArchivingPrimary("on", false, COMMAND, file);
     }
 
     /**
-     * Its {@code archive_mode} is off; PostgreSQL does not show the command then.
+     * Returns a primary with {@code archive_mode} off, in which case PostgreSQL does not show the
+     * command.
      *
-     * @param waits whether it is on after a restart
+     * @param waits whether a pending restart will turn it on
      */
     public static ArchivingPrimary off(boolean waits) {
         return new ArchivingPrimary("off", waits, "(disabled)", null);

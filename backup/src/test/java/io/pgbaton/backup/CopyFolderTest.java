@@ -74,7 +74,7 @@ class CopyFolderTest {
         assertThat(copied).exists();
     }
 
-    /** Another scheduler on this host would remove it otherwise. */
+    /** If the lock were lost, another scheduler on this host would delete the directory. */
     @Test
     void shouldStayLockedWhileThisProcessMakesAnother() throws IOException {
         try (CopyFolder first = CopyFolder.in(parent)) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CopyPagesTest {
 
-    /** Without checksums, as PostgreSQL 17 makes a database by default, each row is read. */
+    /** Without data checksums, which is the default in PostgreSQL 17, the check reads every row. */
     @ParameterizedTest
     @ValueSource(strings = {"--data-checksums", "--no-instructions"})
     void shouldFindATableWithoutItsFile(String option, @TempDir Path folder) throws IOException {

@@ -92,7 +92,7 @@ class CopyPlaceTest {
         assertThatThrownBy(place::unpacked).hasMessageContaining("leads out of the copy");
     }
 
-    /** The mark comes along, and the copy of a copy is somebody's own by now. */
+    /** A moved or duplicated copy still has the marker file, but now belongs to the user. */
     @Test
     void shouldRefuseACopyThatWasMovedOrCopied() throws IOException {
         // Given
@@ -104,7 +104,10 @@ class CopyPlaceTest {
                 .hasMessageStartingWith(mine + " was not put there by pgbaton restore");
     }
 
-    /** Otherwise neither the links in it nor the server above it are seen. */
+    /**
+     * Without resolving the path, the checks would miss both the links inside the directory and an
+     * enclosing data directory.
+     */
     @Test
     void shouldFollowLinksOnTheWayToAFolder() throws IOException {
         // Given

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Services of the first release refuse a file whole for a section that they do not know. */
+/**
+ * Tests how the backup section is stored. Services of the first release reject the whole cluster
+ * file if it has an unknown section.
+ */
 class DeclaredBackupTest {
 
     private static final String WITHOUT = ClusterFiles.text(2, "pg%d", "pg%d", "");
@@ -46,7 +49,7 @@ class DeclaredBackupTest {
         assertThat(DeclaredFile.of(store, "orders").read()).contains(spec);
     }
 
-    /** A later version may have stored it. */
+    /** A later pgbaton version may have stored a file with a new backup engine. */
     @Test
     void shouldLeaveBackupsAloneThatAnEngineTakesWhichIsNotKnown() {
         // Given
@@ -60,7 +63,7 @@ class DeclaredBackupTest {
         assertThat(spec.nodes()).hasSize(2);
     }
 
-    /** They lead to moments before the move, and are of another version. */
+    /** The old version's backups are still needed for recovery targets before the upgrade. */
     @Test
     void shouldKnowTheBackupsOfTheVersionThatAMajorUpgradeHasLeft() {
         // Given

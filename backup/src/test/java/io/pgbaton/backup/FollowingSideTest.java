@@ -55,7 +55,7 @@ class FollowingSideTest {
         assertThat(changes).isEmpty();
     }
 
-    /** The sides may change places just now. */
+    /** The session that holds the lock may be switching the sides of the upgrade. */
     @Test
     void shouldWaitWhileSomebodyElseHasTheLock() {
         // Given
@@ -73,7 +73,10 @@ class FollowingSideTest {
                 (address, login, timeout) -> new Primary(), SPEC, "pg2-18", Duration.ofSeconds(1));
     }
 
-    /** Answers by a word of the question; keeps what would change something. */
+    /**
+     * A fake session that answers queries by keyword, and records the statements that would change
+     * something.
+     */
     private final class Primary extends FakeSession {
 
         @Override

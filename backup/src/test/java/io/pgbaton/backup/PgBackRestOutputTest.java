@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The texts are those of pgBackRest 2.55.1. */
+/** Tests the parser with output from pgBackRest 2.55.1. */
 class PgBackRestOutputTest {
 
     private static final String STANZA =
@@ -66,7 +66,7 @@ class PgBackRestOutputTest {
         assertThat(read.base()).isEqualTo("20261220-203403F");
     }
 
-    /** After pg_upgrade and stanza-upgrade the old ones stay in the same place. */
+    /** After pg_upgrade and stanza-upgrade, the old version's backups remain in the same stanza. */
     @Test
     void shouldLeaveOutBackupsOfAnEarlierMajorVersion() {
         // Given
@@ -86,7 +86,10 @@ class PgBackRestOutputTest {
         assertThat(backups).extracting(TakenBackup::label).containsExactly("NEW", "OTHER");
     }
 
-    /** Others, such as those of earlier versions, may be copies of a standby. */
+    /**
+     * A backup without the annotation, such as one from an earlier pgbaton version, may have been
+     * taken from a standby.
+     */
     @Test
     void shouldTellWhetherAllFilesAreThePrimarys() {
         // Given
@@ -141,7 +144,7 @@ class PgBackRestOutputTest {
                 .containsExactly("16384");
     }
 
-    /** The program ends with 0 then, too. */
+    /** pgBackRest exits with 0 even if the repository is unreachable. */
     @Test
     void shouldTellWhenTheRepositoryIsOutOfReach() {
         assertThatThrownBy(

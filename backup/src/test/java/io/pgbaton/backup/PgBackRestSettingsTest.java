@@ -34,7 +34,7 @@ class PgBackRestSettingsTest {
                 .containsExactly("--reset-db12-port", "--reset-pg2-host", "--reset-pg2-path");
     }
 
-    /** Whatever the file says of a second server: pgbaton names it. */
+    /** pgbaton specifies the second server itself, and overrides the file's settings for it. */
     @Test
     void shouldReachAStandbyAsTheFirstServerIsReached(@TempDir Path folder) throws IOException {
         // Given

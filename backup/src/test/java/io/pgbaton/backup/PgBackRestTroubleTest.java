@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The texts are those of pgBackRest 2.55.1 with SeaweedFS 4.18. */
+/** Tests the error explanations with output from pgBackRest 2.55.1 and SeaweedFS 4.18. */
 class PgBackRestTroubleTest {
 
     private static final Instant NOW = Instant.parse("2026-12-23T07:12:28Z");
@@ -142,7 +142,7 @@ class PgBackRestTroubleTest {
                                 + " Server Error)");
     }
 
-    /** As "info" has it, which ends well all the same. */
+    /** {@code pgbackrest info} reports errors inside its output, and still exits with 0. */
     @Test
     void shouldReadAnErrorThatStandsInAnAnswer() {
         // Given

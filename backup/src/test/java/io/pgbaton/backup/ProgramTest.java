@@ -18,7 +18,7 @@ class ProgramTest {
                 .isEqualTo(new Program.Ended(3, "said\nwrong\n"));
     }
 
-    /** As one that reads a share whose server is gone. */
+    /** Simulates a program that reads from an unresponsive network share. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldEndAProgramThatDoesNot(boolean idle) {

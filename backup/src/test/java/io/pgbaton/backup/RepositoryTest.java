@@ -15,7 +15,7 @@ class RepositoryTest {
 
     private static final long MEGABYTE = 1 << 20;
 
-    /** Timeline 1 was left within segment 5. */
+    /** A history in which the cluster switched from timeline 1 to 2 within segment 5. */
     private static final TimelineHistory LINE =
             new TimelineHistory(2, List.of(new TimelineHistory.Switch(1, Lsn.parse("0/500128"))));
 
@@ -31,7 +31,7 @@ class RepositoryTest {
 
     @Test
     void shouldKeepSoManyThatCanBeRestored() {
-        // Given: of five one is damaged, one a delta, and one past the fork
+        // Given: one backup is damaged, one is a delta, and one ends after the timeline switch
         List<TakenBackup> backups =
                 List.of(
                         backup("old", 1, 2, true, true),
@@ -95,7 +95,7 @@ class RepositoryTest {
         assertThat(repository(List.of(), COMPLETE).hasBase()).isFalse();
     }
 
-    /** Its files are there, and that is all that an incremental backup has of it. */
+    /** An incremental backup needs only the files of its base, not the base's WAL. */
     @Test
     void shouldNotNeedTheLogOfABase() {
         // Given
@@ -141,7 +141,7 @@ class RepositoryTest {
 
     @Test
     void shouldFindWhatTheArchiverHasDropped() {
-        // Given: it took 9 for archived, and the newest that arrived is 8
+        // Given: the primary reports segment 9 as archived, but the repository ends at 8
         List<TakenBackup> backups = List.of(backup("first", 1, 3, true, true));
         ArchivedWal log = ArchivedWal.of(files(COMPLETE), LINE, MEGABYTE);
 
@@ -150,7 +150,10 @@ class RepositoryTest {
         assertThat(new Repository(backups, log, segment(2, 9)).hole()).contains(segment(2, 9));
     }
 
-    /** The dead primary's last segment has what the new one's does not. */
+    /**
+     * The failed primary's last segment differs from the new primary's segment with the same
+     * number.
+     */
     @Test
     void shouldWantTheSegmentOfTheForkFromTheNewTimeline() {
         // Given
@@ -182,7 +185,7 @@ class RepositoryTest {
                 backups, ArchivedWal.of(files(segments), LINE, MEGABYTE), segments.getLast());
     }
 
-    /** It begins and ends within one segment. */
+    /** Returns a backup that starts and ends within one WAL segment. */
     private static TakenBackup backup(
             String label, int timeline, int segment, boolean sound, boolean full) {
         return backup(label, timeline, segment, sound, full, null);

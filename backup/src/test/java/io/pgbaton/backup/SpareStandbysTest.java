@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The primary is pg1. */
+/** Tests the choice of a standby to back up, in a cluster whose primary is pg1. */
 class SpareStandbysTest {
 
     private static final ClusterSpec SPEC =
@@ -65,7 +65,9 @@ class SpareStandbysTest {
         assertThat(spare(changing, Map.of("pg2", 0L, "pg3", 0L))).containsExactly("pg2");
     }
 
-    /** It still acknowledges commits, so that another one can be spared. */
+    /**
+     * A standby that lags in replay still acknowledges commits, so another one can be backed up.
+     */
     @Test
     void shouldPassOverOneThatLags() {
         // Given

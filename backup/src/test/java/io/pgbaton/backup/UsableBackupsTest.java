@@ -27,7 +27,10 @@ class UsableBackupsTest {
                 .containsExactly("b", "a");
     }
 
-    /** It may have ended late in that second, and leads to no moment before its end. */
+    /**
+     * The backup may have ended late in that second, and cannot be recovered to a time before its
+     * end.
+     */
     @Test
     void shouldNotOfferOneThatEndedInTheSameSecond() {
         // Given
@@ -55,7 +58,7 @@ class UsableBackupsTest {
                 .hasMessageContaining("the oldest backup is of 2026-12-20T12:00:00Z");
     }
 
-    /** The log leads from there to any later moment. */
+    /** An older intact backup reaches any later target by replaying WAL. */
     @Test
     void shouldPreferAnOlderOneToDamagedPages() {
         // Given

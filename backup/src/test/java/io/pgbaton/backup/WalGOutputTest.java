@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The texts are those of WAL-G 3.0.9. */
+/** Tests the parser with output from WAL-G 3.0.9. */
 class WalGOutputTest {
 
     private static final String BACKUP =
@@ -24,7 +24,9 @@ class WalGOutputTest {
              "uncompressed_size":24006656,"compressed_size":4330197}
             """;
 
-    /** Damaged pages end a copy so; nobody would learn that the disk is faulty. */
+    /**
+     * Damaged pages cause this error. Without the added advice, a faulty disk would go unnoticed.
+     */
     @Test
     void shouldSayWhereTheCauseStands() {
         assertThat(WalGOutput.readable("expect command_complete,\n  got *pgproto3.ErrorResponse"))
@@ -64,7 +66,7 @@ class WalGOutputTest {
                 .isEqualTo("000000020000000000000003");
     }
 
-    /** As for a setting that WAL-G does not know. */
+    /** WAL-G prints a warning for an unknown setting, for example. */
     @Test
     void shouldPassOverWarnings() {
         // Given
@@ -84,7 +86,7 @@ class WalGOutputTest {
                 .hasMessageContaining("segmentation fault");
     }
 
-    /** On one line, as WAL-G does. */
+    /** Formats backups as a JSON array on one line, as WAL-G does. */
     private static String printed(String... backups) {
         return "[" + String.join(",", backups).replace("\n", "") + "]";
     }

@@ -9,7 +9,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Looks at the nodes directly, past pgbaton, so that what it says can be checked. */
+/** Queries the nodes directly, bypassing pgbaton, so that pgbaton's reports can be verified. */
 public final class ClusterInspector {
     private final List<PostgresServer> nodes;
 
@@ -17,7 +17,9 @@ public final class ClusterInspector {
         this.nodes = List.copyOf(nodes);
     }
 
-    /** The nodes that answer and take writes: neither standbys nor fenced. */
+    /**
+     * Returns the nodes that respond and accept writes, which excludes standbys and fenced nodes.
+     */
     public List<PostgresServer> writable() {
         List<PostgresServer> writable = new ArrayList<>();
         for (PostgresServer node : nodes) {
@@ -29,14 +31,14 @@ public final class ClusterInspector {
     }
 
     /**
-     * Whether a node answers and finds its data where they belong. One whose directory was taken
-     * away streams on through the files that it has open.
+     * Returns whether a node responds and its data directory still exists. A node whose directory
+     * was removed keeps streaming through its open files.
      */
     public boolean hasItsData(PostgresServer node) {
         return integer(node, "SELECT count(*) FROM pg_control_system()", 0) == 1;
     }
 
-    /** How many standbys stream from a node; subscribers are none. */
+    /** Returns the number of standbys that stream from a node, excluding logical subscribers. */
     public int streamingFrom(PostgresServer node) {
         return integer(
                 node,
@@ -49,7 +51,7 @@ public final class ClusterInspector {
                 0);
     }
 
-    /** Whether a standby streams from a node through the slot of this name. */
+    /** Returns whether a standby streams from a node through the named slot. */
     public boolean streamsThrough(PostgresServer node, String slot) {
         return integer(
                         node,
@@ -62,7 +64,10 @@ public final class ClusterInspector {
                 == 1;
     }
 
-    /** The client ports of a standby's WAL streams: two while it dials afresh. */
+    /**
+     * Returns the client ports of a standby's replication connections. There can be two while it
+     * reconnects.
+     */
     List<Integer> walStreamPorts(String primary, String standby) {
         PostgresServer node =
                 nodes.stream().filter(n -> n.name().equals(primary)).findFirst().orElseThrow();
@@ -82,7 +87,7 @@ public final class ClusterInspector {
         return integers(node, query).stream().findFirst().orElse(otherwise);
     }
 
-    /** One of each row; none where the node does not answer. */
+    /** Returns the first column of each row, or an empty list if the node does not respond. */
     private static List<Integer> integers(PostgresServer node, String query) {
         List<Integer> integers = new ArrayList<>();
         try (Connection connection = node.connect(Role.CONTROL, "postgres");

@@ -1,6 +1,6 @@
 package io.pgbaton.lab;
 
-/** How a host of the lab is. */
+/** The state of a simulated host. */
 public enum HostState {
     UP,
     FROZEN,

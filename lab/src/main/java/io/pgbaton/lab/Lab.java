@@ -43,10 +43,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The real thing on one machine: servers on hosts that can be killed, frozen, cut off and started
- * again. A host is a cgroup with addresses of its own on the loopback range.
+ * A test cluster of real servers on one machine, on simulated hosts that can be killed, frozen,
+ * disconnected and restarted. A host is a cgroup with its own loopback addresses.
  *
- * <p>Thread-safe. Closing it leaves nothing running; logs stay in the run's folder.
+ * <p>Thread-safe. Closing the lab stops all its processes; the logs remain in the run directory.
  */
 public final class Lab implements AutoCloseable {
     private static final Duration DEATH = Duration.ofSeconds(10);
@@ -130,7 +130,7 @@ public final class Lab implements AutoCloseable {
         return byAddress;
     }
 
-    /** Returns the names of the hosts. */
+    /** Returns the DNS names of the hosts. */
     public LabNames names() {
         return new LabNames(run);
     }
@@ -155,7 +155,7 @@ public final class Lab implements AutoCloseable {
         }
     }
 
-    /** Takes hold of a lab that another process started; closing it ends that lab. */
+    /** Attaches to a lab that another process started. Closing the result shuts that lab down. */
     static Lab attach(LabState state, RunFolder run) {
         return new Lab(state.plan(), run, state.ownNetwork(), System.out::println);
     }
@@ -164,12 +164,12 @@ public final class Lab implements AutoCloseable {
         return plan;
     }
 
-    /** The folder of this run: logs, secrets, cluster file. */
+    /** Returns the run directory, which holds the logs, secrets and cluster file. */
     public RunFolder run() {
         return run;
     }
 
-    /** All hosts. */
+    /** Returns the names of all hosts. */
     public Set<String> hosts() {
         return hosts.names();
     }
@@ -178,12 +178,14 @@ public final class Lab implements AutoCloseable {
         return hosts.state(host);
     }
 
-    /** Kills everything on a host at once (SIGKILL); returns when the last process is gone. */
+    /**
+     * Kills all processes of a host at once with SIGKILL, and waits until the last one has exited.
+     */
     public void kill(String host) {
         Cgroup cgroup = hosts.cgroup(host);
         Priority.AWAITED.take();
         try {
-            // At once, as a power failure does it: not one process after the other.
+            // Kill all processes simultaneously, as a power failure does.
             cgroup.kill();
         } finally {
             Priority.USUAL.take();
@@ -191,7 +193,7 @@ public final class Lab implements AutoCloseable {
         Await.until("the death of " + host, DEATH, () -> !cgroup.populated());
     }
 
-    /** Makes a host hang: its processes stop where they are, its connections stay open. */
+    /** Freezes a host: its processes are suspended, and its connections stay open. */
     public void freeze(String host) {
         hosts.cgroup(host).freeze();
     }
@@ -200,18 +202,21 @@ public final class Lab implements AutoCloseable {
         hosts.cgroup(host).thaw();
     }
 
-    /** Makes a host vanish from the network without a word. */
+    /** Disconnects a host from the network by silently dropping its packets. */
     public void cut(String host) {
         firewall.cut(host, hosts.addresses(host));
     }
 
-    /** Brings a host that was cut back to the network. */
+    /** Reconnects a host that was {@linkplain #cut disconnected}. */
     public void heal(String host) {
         hosts.cgroup(host);
         firewall.heal(host);
     }
 
-    /** Drops what one host sends to another, until {@link #healBetween} or {@link #healAll()}. */
+    /**
+     * Drops the packets that one host sends to another, until {@link #healBetween} or {@link
+     * #healAll()} is called.
+     */
     public void cutBetween(String sender, String receiver) {
         hosts.cgroup(sender);
         hosts.addresses(receiver).forEach(address -> firewall.cutBetween(sender, address));
@@ -223,9 +228,9 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * What is done to its sites, each as a whole.
+     * Returns the operations that act on a whole site.
      *
-     * @throws LabFailure when it has none
+     * @throws LabFailure if this is not a two-site lab
      */
     public LabSites sites() {
         if (!plan.has(LabPlan.Extra.TWO_SITES)) {
@@ -235,15 +240,18 @@ public final class Lab implements AutoCloseable {
         return new LabSites(this, servers, hosts, starting, firewall);
     }
 
-    /** What puts hosts far from each other; not where the lab has regions. */
+    /**
+     * Returns the simulator of network latency between hosts. Must not be used in a lab that has
+     * regions.
+     */
     public Distance distance() {
         firewall.requireAllowed();
         return new Distance(cgroups, processes, run, checkout().resolve("lab/target/classes"));
     }
 
     /**
-     * Drops a standby's WAL stream from a primary, until {@link #healAll()}. The standby finds that
-     * out after {@code wal_receiver_timeout} and dials afresh.
+     * Drops the packets of a standby's current replication connection to a primary, until {@link
+     * #healAll()}. The standby reconnects after {@code wal_receiver_timeout}.
      */
     public void cutWalStream(String primary, String standby) {
         List<Integer> ports = walStreamPorts(primary, standby);
@@ -255,9 +263,9 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Cuts a standby's WAL stream from a primary until {@link #healAll()}, and no other is made:
-     * the standby gets nothing more from it. New ones are prevented first, for a standby may be
-     * dialling afresh at this moment.
+     * Blocks all replication from a primary to a standby, including new connections, until {@link
+     * #healAll()}. New connections are blocked first, because the standby may be reconnecting at
+     * this moment.
      */
     public void starve(String standby, String primary) {
         cutBetween(standby, primary);
@@ -268,12 +276,14 @@ public final class Lab implements AutoCloseable {
         return new ClusterInspector(servers.postgres()).walStreamPorts(primary, standby);
     }
 
-    /** Undoes every cut. */
+    /** Removes all network partitions. */
     public void healAll() {
         firewall.healAll();
     }
 
-    /** Starts what is down on a host and waits until it is ready; data are as they were left. */
+    /**
+     * Starts the stopped servers of a host on their existing data, and waits until they are ready.
+     */
     public void start(String host) {
         for (Server server : hosts.on(host)) {
             if (processes.pid(server.name(), host).isEmpty()) {
@@ -283,17 +293,17 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Starts the nodes of a further cluster, the first of which is its primary. They end with this
-     * lab, and are none of its {@link #nodes} and {@link #hosts}.
+     * Starts the nodes of an additional cluster, the first of which is its primary. They stop with
+     * this lab, but are not included in {@link #nodes} and {@link #hosts}.
      */
     public void startFurther(List<PostgresServer> nodes) {
         starting.further(nodes);
     }
 
     /**
-     * To be called before something is measured: waits until the JVMs that have started lately
-     * leave the processors alone, at most so long, and has the servers go first from then on that
-     * would not have to wait for a processor on hosts of their own.
+     * Prepares for a measurement. Waits, at most for the given time, until recently started JVMs
+     * have stopped using the CPUs. Then raises the scheduling priority of the servers that would
+     * not have to wait for a CPU on dedicated hosts.
      */
     public void settle(Duration patience) {
         IdleProcessors.await(patience);
@@ -301,22 +311,22 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Starts a dead node as its host does when it boots: {@code pgbaton node prepare} first, which
-     * may have to wait until it is known what the node is to be. Returns at once; what fails stands
-     * in the node's log.
+     * Starts a stopped node as its host would at boot, running {@code pgbaton node prepare} first,
+     * which may wait until the node's role is decided. Returns immediately; failures appear in the
+     * node's log.
      */
     public void restart(String node) {
         hosts.cgroup(node).create().thaw();
         Commands.start(restartScript().path().toString(), node(node).name());
     }
 
-    /** Makes a dead node a standby of another from a fresh base backup, and starts it. */
+    /** Rebuilds a stopped node as a standby of another from a new base backup, and starts it. */
     public void reclone(String node, String from) {
         node(node).reclone(node(from));
         start(node);
     }
 
-    /** Ends a host's servers in good order. */
+    /** Shuts down a host's servers cleanly. */
     public void stop(String host) {
         hosts.on(host)
                 .forEach(server -> processes.signal(server.name(), host, server.stopSignal()));
@@ -329,12 +339,12 @@ public final class Lab implements AutoCloseable {
         processes.signal(server, hosts.server(server).host(), signal);
     }
 
-    /** The process id of a server, if it runs. */
+    /** Returns the process id of a server, or empty if it is not running. */
     public Optional<Long> pid(String server) {
         return processes.pid(server, hosts.server(server).host());
     }
 
-    /** What the servers of a host said, as files. */
+    /** Returns the log files of a host's servers. */
     public List<Path> logs(String host) {
         return hosts.on(host).stream().map(server -> run.log(server.name())).toList();
     }
@@ -347,13 +357,13 @@ public final class Lab implements AutoCloseable {
         return servers.postgres();
     }
 
-    /** The only node that is writable now; empty when there is none, or more than one. */
+    /** Returns the only writable node, or empty if there is none or more than one. */
     public Optional<PostgresServer> primary() {
         List<PostgresServer> writable = new ClusterInspector(servers.postgres()).writable();
         return writable.size() == 1 ? Optional.of(writable.getFirst()) : Optional.empty();
     }
 
-    /** Whether services of this kind run as native executables. */
+    /** Returns whether services of this kind run as native executables. */
     public boolean runsNative(ServiceKind kind) {
         return servers.services().stream()
                 .anyMatch(service -> service.kind() == kind && service.isNative());
@@ -367,42 +377,48 @@ public final class Lab implements AutoCloseable {
         return servers.pgpool();
     }
 
-    /** PostgreSQL's own, of the version that its nodes have. */
+    /** Returns the PostgreSQL programs of the version that the nodes run. */
     public PostgresPrograms programs() {
         return new PostgresPrograms(run);
     }
 
-    /** Where the nodes archive to, if they do. */
+    /** Returns the repository to which the nodes archive WAL, if archiving is enabled. */
     public ArchiveRepository repository() {
         return new ArchiveRepository(run);
     }
 
-    /** Where their repository is, if it was asked for on S3. */
+    /** Returns the S3 server that holds the backup repository, if the lab has one. */
     public S3Server s3() {
         return new S3Server(repository(), run);
     }
 
-    /** What restarts a node's server and makes an old primary a standby on the way. */
+    /**
+     * Returns the script that restarts a node's server, and converts an old primary to a standby in
+     * doing so.
+     */
     public RestartScript restartScript() {
         return new RestartScript(
                 run, checkout(), names().in(etcdEndpoints()), servers.etcdOfNodes());
     }
 
     /**
-     * Whether JVMs of this lab record what they learn, which makes them slow; the next lab's need
-     * not.
+     * Returns whether this lab's JVMs are recording AOT caches. Recording slows them down; later
+     * labs reuse the caches.
      */
     public boolean recording() {
         return plan.training()
                 && (command().recording() || servers.all().stream().anyMatch(Server::recording));
     }
 
-    /** Gives each host a new certificate in the place of the one that it has. */
+    /** Replaces each host's certificate with a new one. */
     public void renewCertificates() {
         hosts().forEach(host -> certificates().issue(host, certified(host), Certificates.LIFE));
     }
 
-    /** With names, a node's certificate has no IP address, as is usual. */
+    /**
+     * Returns the names for a host's certificate. If the lab uses host names, a node's certificate
+     * has no IP address, as is usual in production.
+     */
     private Set<String> certified(String host) {
         Set<String> names = new TreeSet<>();
         hosts.addresses(host).forEach(address -> names.add(names().in(address)));
@@ -412,23 +428,27 @@ public final class Lab implements AutoCloseable {
         return names;
     }
 
-    /** The certificates of its hosts, where it was asked for with TLS. */
+    /** Returns the hosts' certificates, for a lab with TLS. */
     public Certificates certificates() {
         return new Certificates(run);
     }
 
-    /** What the pgbaton command and other clients need to get into etcd and Kafka. */
+    /**
+     * Returns the settings with which the pgbaton command and other clients connect to etcd and
+     * Kafka.
+     */
     public ClientAccess clientAccess() {
         return new ClientAccess(run);
     }
 
-    /** What runs the pgbaton command against this lab. */
+    /** Returns the launcher that runs the pgbaton command against this lab. */
     public CommandJvm command() {
         return new CommandJvm(checkout(), run);
     }
 
     /**
-     * http://host:port of each etcd member, separated by commas; of site a, where there are two.
+     * Returns the comma-separated http://host:port addresses of the etcd members; in a two-site
+     * lab, those of site a.
      */
     public String etcdEndpoints() {
         return servers.etcdEndpoints();
@@ -438,12 +458,12 @@ public final class Lab implements AutoCloseable {
         return servers.kafkaBootstrap();
     }
 
-    /** The checkout that this lab's services come from. */
+    /** Returns the source checkout from which this lab's services are run. */
     public Path checkout() {
         return servers.checkoutFolder();
     }
 
-    /** Makes this the lab that {@code ./pgbaton} speaks to while it is up. */
+    /** Makes this the lab that {@code ./pgbaton} commands connect to while it is running. */
     public void publish() {
         Map<String, String> environment = new LinkedHashMap<>(clientAccess().command());
         environment.put("PGBATON_ETCD", etcdEndpoints());
@@ -456,20 +476,23 @@ public final class Lab implements AutoCloseable {
         run.publish();
     }
 
-    /** Leaves the lab running when this process ends, for {@code ./pgbaton lab ...} to find. */
+    /**
+     * Leaves the lab running after this process exits, so that {@code ./pgbaton lab ...} can attach
+     * to it.
+     */
     public void keep() {
         LabState.read(run).ifPresent(state -> state.withKept().write(run));
         Runtime.getRuntime().removeShutdownHook(onExit);
     }
 
-    /** Kills everything and removes its data; logs stay. */
+    /** Kills all servers and deletes their data. The logs are kept. */
     @Override
     public void close() {
         destroy(true);
         try {
             Runtime.getRuntime().removeShutdownHook(onExit);
         } catch (IllegalStateException e) {
-            // The JVM is going down already, and the hook with it.
+            // The JVM is already shutting down, and runs the hook itself.
         }
     }
 
@@ -491,7 +514,7 @@ public final class Lab implements AutoCloseable {
         AotCache.tidy(run);
         firewall.healAll();
         if (plan.has(LabPlan.Extra.TWO_SITES) && firewall.allowed()) {
-            // The labs of tests follow each other in one network.
+            // Successive test labs reuse the same network namespace.
             distance().close();
         }
         run.withdraw();

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Says what a lab shall consist of; nothing is started that was not asked for. */
+/** Builds a lab. Only the components that are requested are started. */
 public final class LabBuilder {
     private int nodes;
     private int etcd;
@@ -27,7 +27,7 @@ public final class LabBuilder {
 
     LabBuilder() {}
 
-    /** The whole thing: three nodes, etcd, Kafka, PgBouncer, and eight services. */
+    /** Requests a complete lab: three nodes, etcd, Kafka, PgBouncer, and eight services. */
     public LabBuilder everything() {
         return nodes(3).etcd(3)
                 .kafka(true)
@@ -37,7 +37,10 @@ public final class LabBuilder {
                 .configurators(2);
     }
 
-    /** Nodes and what fails them over, without clients' pools: one etcd member, one coordinator. */
+    /**
+     * Requests the nodes and the components needed for failover, with one etcd member, one
+     * coordinator and no connection pools.
+     */
     public LabBuilder withoutPools(int count) {
         return nodes(count)
                 .etcd(1)
@@ -49,8 +52,8 @@ public final class LabBuilder {
     }
 
     /**
-     * Two sites with what each needs by itself, and no Kafka; see {@link Site}. Of further services
-     * ask for two: the second is at site b.
+     * Requests two self-contained sites, without Kafka; see {@link Site}. For any additional kind
+     * of service, request two instances: the second runs at site b.
      */
     public LabBuilder twoSites() {
         return with(LabPlan.Extra.TWO_SITES)
@@ -63,13 +66,13 @@ public final class LabBuilder {
                 .configurators(2);
     }
 
-    /** Two sites with a round trip of so many milliseconds between them. */
+    /** Requests two sites with the given round-trip time between them. */
     public LabBuilder twoSites(int milliseconds) {
         roundTrip = milliseconds;
         return twoSites();
     }
 
-    /** PostgreSQL nodes pg1 to pg4; pg1 starts as primary. */
+    /** Sets the number of PostgreSQL nodes, named pg1 to pg4. pg1 is the initial primary. */
     public LabBuilder nodes(int count) {
         nodes = count;
         return this;
@@ -80,7 +83,7 @@ public final class LabBuilder {
         return this;
     }
 
-    /** Puts etcd's members on the database hosts, as many teams run it. */
+    /** Runs the etcd members on the database hosts, a common deployment. */
     public LabBuilder colocated(boolean on) {
         colocated = on;
         return this;
@@ -96,32 +99,32 @@ public final class LabBuilder {
         return this;
     }
 
-    /** Health-monitors monitor-a, monitor-b... one for each vantage. */
+    /** Requests one health-monitor for each vantage, named monitor-a, monitor-b, and so on. */
     public LabBuilder monitors(String... vantages) {
         return services(ServiceKind.HEALTH_MONITOR, List.of(vantages));
     }
 
-    /** Failover-coordinators coordinator-1, coordinator-2... */
+    /** Requests failover-coordinators, named coordinator-1, coordinator-2, and so on. */
     public LabBuilder coordinators(int count) {
         return services(ServiceKind.FAILOVER_COORDINATOR, numbers(count));
     }
 
-    /** Pool-configurators configurator-1, configurator-2... */
+    /** Requests pool-configurators, named configurator-1, configurator-2, and so on. */
     public LabBuilder configurators(int count) {
         return services(ServiceKind.POOL_CONFIGURATOR, numbers(count));
     }
 
-    /** Gateways gateway-1, gateway-2... */
+    /** Requests gateways, named gateway-1, gateway-2, and so on. */
     public LabBuilder gateways(int count) {
         return services(ServiceKind.GATEWAY, numbers(count));
     }
 
-    /** Backup-schedulers scheduler-1, scheduler-2... */
+    /** Requests backup-schedulers, named scheduler-1, scheduler-2, and so on. */
     public LabBuilder schedulers(int count) {
         return services(ServiceKind.BACKUP_SCHEDULER, numbers(count));
     }
 
-    /** Something that not every lab has. */
+    /** Enables an optional feature of the lab. */
     public LabBuilder with(LabPlan.Extra extra) {
         extras.add(extra);
         return this;
@@ -132,32 +135,36 @@ public final class LabBuilder {
         return with(LabPlan.Extra.NAMES);
     }
 
-    /** The nodes run the newest PostgreSQL that there is here. */
+    /** Runs the nodes on the newest PostgreSQL version that is installed. */
     public LabBuilder newestPostgres() {
         return PostgresPrograms.nextIsThere() ? with(LabPlan.Extra.POSTGRES_18) : this;
     }
 
-    /** Puts the hosts of each kind into three regions that are so many milliseconds apart. */
+    /**
+     * Distributes the hosts of each kind over three regions, with the given round-trip time between
+     * them.
+     */
     public LabBuilder regions(int milliseconds) {
         roundTrip = milliseconds;
         return this;
     }
 
-    /** Lets JVMs record what makes the next start faster; closing takes some seconds then, once. */
+    /**
+     * Lets the JVMs record AOT caches that speed up later starts. Closing the lab that records them
+     * takes a few seconds longer.
+     */
     public LabBuilder training(boolean on) {
         training = on;
         return this;
     }
 
-    /**
-     * Gives the JVM of every service of a kind an option more, a {@code -javaagent} for example.
-     */
+    /** Adds a JVM option, such as a {@code -javaagent}, to every service of a kind. */
     public LabBuilder jvmOption(ServiceKind kind, String option) {
         jvmOptions.computeIfAbsent(kind, k -> new ArrayList<>()).add(option);
         return this;
     }
 
-    /** Alerts come, and go, five times as soon as for people. */
+    /** Makes alerts fire and resolve five times faster than in production. */
     public LabBuilder alertsSoon() {
         for (ServiceKind kind : ServiceKind.values()) {
             jvmOption(kind, "-Dtelling.pace=5");
@@ -165,13 +172,15 @@ public final class LabBuilder {
         return this;
     }
 
-    /** Hears what is being started, for a person who waits. */
+    /** Sets a listener for startup progress messages. */
     public LabBuilder progress(Consumer<String> listener) {
         progress = listener;
         return this;
     }
 
-    /** Starts it and waits until every server is ready; on a failure nothing is left running. */
+    /**
+     * Starts the lab and waits until every server is ready. If that fails, nothing is left running.
+     */
     public Lab start() {
         return Lab.start(plan(), progress);
     }
@@ -190,7 +199,7 @@ public final class LabBuilder {
                 jvmOptions);
     }
 
-    /** In the place of those of this kind that were asked for before. */
+    /** Requests services of a kind, replacing any requested earlier. */
     private LabBuilder services(ServiceKind kind, List<String> instances) {
         services.removeIf(service -> service.kind() == kind);
         instances.forEach(instance -> services.add(new LabPlan.Service(kind, instance)));

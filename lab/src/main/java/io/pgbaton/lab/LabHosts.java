@@ -9,7 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Which servers are on which host of a lab; a name that is none ends in a {@link LabFailure}. */
+/** Maps a lab's hosts to their servers. An unknown name causes a {@link LabFailure}. */
 final class LabHosts {
 
     private final LabServers servers;
@@ -20,7 +20,7 @@ final class LabHosts {
         this.cgroups = cgroups;
     }
 
-    /** Of all hosts. */
+    /** Returns the names of all hosts. */
     Set<String> names() {
         Set<String> hosts = new LinkedHashSet<>();
         servers.all().forEach(server -> hosts.add(server.host()));
@@ -35,13 +35,13 @@ final class LabHosts {
         return cgroup.frozen() ? HostState.FROZEN : HostState.UP;
     }
 
-    /** What holds a host's processes together. */
+    /** Returns the cgroup that contains a host's processes. */
     Cgroup cgroup(String host) {
         on(host);
         return cgroups.host(host);
     }
 
-    /** Every address of a host. */
+    /** Returns all IP addresses of a host. */
     Set<String> addresses(String host) {
         Set<String> addresses = new LinkedHashSet<>();
         on(host).stream()
@@ -50,7 +50,7 @@ final class LabHosts {
         return addresses;
     }
 
-    /** The servers of a host, in the order in which they are started. */
+    /** Returns the servers of a host, in start order. */
     List<Server> on(String host) {
         List<Server> found =
                 servers.all().stream().filter(server -> server.host().equals(host)).toList();
@@ -60,7 +60,7 @@ final class LabHosts {
         return found;
     }
 
-    /** The server of that name. */
+    /** Returns the server with the given name. */
     Server server(String name) {
         return servers.all().stream()
                 .filter(candidate -> candidate.name().equals(name))
@@ -68,7 +68,7 @@ final class LabHosts {
                 .orElseThrow(() -> unknown(name));
     }
 
-    /** The database node of that name. */
+    /** Returns the database node with the given name. */
     PostgresServer node(String name) {
         return servers.postgres().stream()
                 .filter(node -> node.name().equals(name))

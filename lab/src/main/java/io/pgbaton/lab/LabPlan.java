@@ -8,18 +8,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a lab consists of; with the run's folder it says everything about a lab, so that another
- * process can take hold of it.
+ * The components of a lab. Together with the run directory, this describes a lab completely, so
+ * that another process can attach to it.
  *
- * @param nodes number of PostgreSQL nodes, 0 to 4, or 5 at two sites; the first starts as primary
- * @param etcd number of etcd members, 0 to 3
- * @param colocated whether etcd's members live on the database hosts
- * @param extras servers that not every lab has
- * @param services pgbaton's own services, by kind and instance
- * @param roundTrip how many milliseconds the three regions, or the two sites, are apart; 0: all is
- *     in one room
- * @param training whether its JVMs record AOT caches for later labs, where there are none
- * @param jvmOptions what the JVMs of a kind of service are given besides
+ * @param nodes the number of PostgreSQL nodes: 0 to 4, or 5 with two sites; the first is the
+ *     initial primary
+ * @param etcd the number of etcd members, 0 to 3
+ * @param colocated whether the etcd members run on the database hosts
+ * @param extras the optional features that are enabled
+ * @param services pgbaton's services, by kind and instance
+ * @param roundTrip the round-trip time in milliseconds between the three regions or the two sites,
+ *     or 0 for no added latency
+ * @param training whether the JVMs record missing AOT caches for later labs
+ * @param jvmOptions additional JVM options for each kind of service
  */
 public record LabPlan(
         int nodes,
@@ -35,36 +36,42 @@ public record LabPlan(
 
     private static final int LONGEST_ROUND_TRIP = 300;
 
-    /** One service process; its name is its host's name too. */
+    /** One service process, which runs on a host of the same name. */
     public record Service(ServiceKind kind, String instance) {}
 
-    /** A server, or a way to run the nodes, that has to be asked for. */
+    /** An optional server, or an optional way of running the nodes. */
     public enum Extra {
         /** The nodes run the next major version of PostgreSQL. */
         POSTGRES_18,
-        /** The nodes are Patroni's. */
+        /** Patroni manages the nodes. */
         PATRONI,
-        /** pgpool-II before the nodes. */
+        /** pgpool-II runs in front of the nodes. */
         PGPOOL,
-        /** PgBouncer leads to pgpool-II in the place of the primary. */
+        /** PgBouncer routes to pgpool-II instead of the primary. */
         PGBOUNCER_VIA_PGPOOL,
-        /** The nodes archive into a repository of pgBackRest. */
+        /** The nodes archive WAL to a pgBackRest repository. */
         PGBACKREST,
-        /** With {@link #PGBACKREST}: it is on an S3 server, which the lab's machine has to have. */
+        /**
+         * The {@link #PGBACKREST} repository is on an S3 server, which must be installed on the
+         * machine.
+         */
         S3,
-        /** The nodes archive into a repository of WAL-G, which the lab's machine has to have. */
+        /** The nodes archive WAL to a WAL-G repository. WAL-G must be installed on the machine. */
         WAL_G,
-        /** Certificates for all hosts; etcd and Kafka let nobody in without. */
+        /** All hosts get certificates, and etcd and Kafka require authentication. */
         TLS,
-        /** With {@link #TLS}: neither do PostgreSQL and PgBouncer. */
+        /** In addition to {@link #TLS}, PostgreSQL and PgBouncer also require TLS. */
         TLS_TO_NODES,
         /** Nodes, pools, monitors, etcd and Kafka are declared by name, and the lab runs DNS. */
         NAMES,
-        /** The hosts are at two sites, as {@link Site} tells; each has its etcd and its pool. */
+        /**
+         * The hosts are split over two sites, as {@link Site} defines. Each site has its own etcd
+         * and connection pool.
+         */
         TWO_SITES
     }
 
-    /** Whether it has this. */
+    /** Returns whether an optional feature is enabled. */
     public boolean has(Extra extra) {
         return extras.contains(extra);
     }
@@ -116,12 +123,12 @@ public record LabPlan(
                 "regions are told by the hosts' names, which etcd's members need for themselves");
     }
 
-    /** The names of the PostgreSQL nodes: pg1, pg2... */
+    /** Returns the names of the PostgreSQL nodes: pg1, pg2, and so on. */
     public List<String> nodeNames() {
         return names("pg", nodes);
     }
 
-    /** The names of the etcd members: etcd1, etcd2... */
+    /** Returns the names of the etcd members: etcd1, etcd2, and so on. */
     public List<String> etcdNames() {
         return names("etcd", etcd);
     }

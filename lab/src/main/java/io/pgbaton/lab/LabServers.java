@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The servers of a plan, with their addresses; docs/lab.md lists them. */
+/** Creates the servers of a lab plan and assigns their addresses, which docs/lab.md lists. */
 final class LabServers {
     private final LabPlan plan;
     private final RunFolder run;
@@ -170,19 +170,19 @@ final class LabServers {
         return services;
     }
 
-    /** Of site a, where there are two. */
+    /** Returns the etcd endpoints; in a two-site lab, those of site a. */
     String etcdEndpoints() {
         return twoSites()
                 ? etcd(Site.A).clientUrl()
                 : etcd().stream().map(EtcdServer::clientUrl).collect(Collectors.joining(","));
     }
 
-    /** The only member of a site's etcd. */
+    /** Returns the single etcd member of a site. */
     EtcdServer etcd(Site site) {
         return etcd().stream().filter(member -> site.has(member.host())).findFirst().orElseThrow();
     }
 
-    /** Each node with the endpoints of its site's etcd; empty where there are no sites. */
+    /** Returns the etcd endpoints of each node's site, or an empty map if the lab has no sites. */
     Map<String, String> etcdOfNodes() {
         return twoSites()
                 ? plan.nodeNames().stream()
@@ -232,7 +232,10 @@ final class LabServers {
         return "127.0.0.1" + number;
     }
 
-    /** The lab runs from its module's target folder: classes, or the jar beside them. */
+    /**
+     * Finds the checkout from the location of the lab's classes or jar, which are in {@code
+     * lab/target}.
+     */
     private static Path checkout() {
         try {
             URI location =

@@ -10,9 +10,7 @@ import io.pgbaton.lab.server.Server;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What happens to the sites of a lab, each as a whole, and to the link between them. Thread-safe.
- */
+/** Kills and boots whole sites of a two-site lab, and cuts the link between them. Thread-safe. */
 public final class LabSites {
     private static final String ON_HOST = "echo $$ >\"$1\" && shift && exec \"$@\"";
 
@@ -34,7 +32,10 @@ public final class LabSites {
         return hosts.names().stream().filter(site::has).toList();
     }
 
-    /** Kills all its hosts, and only then waits for their end. Their ports refuse from then on. */
+    /**
+     * Kills all hosts of a site first, and then waits for them to exit. Their ports then refuse
+     * connections.
+     */
     public void kill(Site site) {
         List<String> all = hosts(site);
         all.stream().map(hosts::cgroup).toList().forEach(Cgroup::kill);
@@ -42,8 +43,8 @@ public final class LabSites {
     }
 
     /**
-     * Starts what is down at a site, and waits for all but the nodes: those go through {@link
-     * Lab#restart}, and may have to wait for the other site.
+     * Starts the stopped servers of a site, and waits for all except the database nodes. Those
+     * start through {@link Lab#restart}, and may have to wait for the other site.
      */
     public void boot(Site site) {
         List<Server> down =
@@ -62,7 +63,7 @@ public final class LabSites {
         down.stream().filter(server -> !server.foundation()).forEach(starting::again);
     }
 
-    /** Drops all that the sites say to each other, on open connections too. */
+    /** Drops all packets between the sites, including those of open connections. */
     public void cutLink() {
         firewall.cutFar();
     }
@@ -81,10 +82,10 @@ public final class LabSites {
     }
 
     /**
-     * Runs a command at a site, on the host of its etcd, and returns what it printed. The other
-     * site is as far for it as for the servers.
+     * Runs a command on the etcd host of a site, and returns its output. The command has the same
+     * connectivity to the other site as the site's servers.
      *
-     * @throws LabFailure when it fails, with its last words
+     * @throws LabFailure if the command fails; the exception includes the end of its output
      */
     public String run(Site site, List<String> command) {
         Cgroup host = hosts.cgroup(servers.etcd(site).host());

@@ -32,14 +32,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Starts servers: all at once, each looked at until it is ready.
+ * Starts servers in parallel, and polls each until it is ready.
  *
  * <ol>
- *   <li>Every port is tried before anything starts.
- *   <li>The foundations (PostgreSQL, etcd, Kafka, PgBouncer) start together, except that standbys
- *       wait until the first primary has this run's passwords. They would otherwise retry their
- *       login ten times a second in the real-time class, and leave no CPU for setting them.
- *   <li>The services start when the foundations are ready.
+ *   <li>All ports are checked to be free before anything starts.
+ *   <li>The infrastructure servers (PostgreSQL, etcd, Kafka, PgBouncer) start together, except that
+ *       standbys wait until the first primary has this run's passwords. They would otherwise retry
+ *       their login ten times a second in the real-time class, and leave no CPU for setting them.
+ *   <li>pgbaton's services start when the infrastructure servers are ready.
  * </ol>
  */
 final class LabStart {
@@ -49,16 +49,25 @@ final class LabStart {
 
     private static final Duration OFTEN = Duration.ofMillis(25);
 
-    /** JVMs start for seconds, on the same processors as whoever asks them. */
+    /**
+     * The poll interval for services. JVMs take seconds to start, and polling competes with them
+     * for CPU.
+     */
     private static final Duration SELDOM = Duration.ofMillis(200);
 
     private final RunFolder run;
     private final ServerProcess processes;
 
-    /** Read to spawn, many at a time; written to stop. */
+    /**
+     * Spawning a server takes the read lock, so that many can start at once. Stopping takes the
+     * write lock.
+     */
     private final ReadWriteLock spawning = new ReentrantReadWriteLock();
 
-    /** Servers that are ready, by process id, and have not been given their rank. */
+    /**
+     * The final scheduling priority of each ready server that has not received it yet, by process
+     * id.
+     */
     private final Map<Long, Priority> unranked = new ConcurrentHashMap<>();
 
     private volatile boolean stopped;
@@ -86,7 +95,7 @@ final class LabStart {
         underWay = false;
     }
 
-    /** Starts the nodes of a further cluster; the first is its primary. */
+    /** Starts the nodes of an additional cluster, the first of which is its primary. */
     void further(List<PostgresServer> nodes) {
         nodes.forEach(LabStart::requireFreePorts);
         together(List.copyOf(nodes), text -> {});
@@ -99,8 +108,9 @@ final class LabStart {
     }
 
     /**
-     * Gives the servers that are ready the rank that is theirs from then on. Not at once: a service
-     * that goes before its own compilers stays slow, and takes the processors of all others.
+     * Gives the ready servers their final scheduling priority. This is deferred because a service
+     * that has priority over its own JIT compiler threads stays slow, and takes CPU from all other
+     * processes.
      */
     void rank() {
         for (Long pid : List.copyOf(unranked.keySet())) {
@@ -111,7 +121,10 @@ final class LabStart {
         }
     }
 
-    /** No server is started any more; returns whether a start was under way or had failed. */
+    /**
+     * Prevents further servers from starting. Returns whether the lab's startup was still in
+     * progress or had failed.
+     */
     boolean stop() {
         spawning.writeLock().lock();
         try {
@@ -207,8 +220,8 @@ final class LabStart {
     }
 
     /**
-     * Spawns nothing once {@link #stop} has returned; what was spawned before is in its cgroup by
-     * then, where it is killed with the others.
+     * Spawns a process, unless {@link #stop} has returned. Every process spawned earlier is in its
+     * cgroup by then, and so is killed with the others.
      */
     private Process spawn(String name, Supplier<Process> start, BooleanSupplier arrived) {
         spawning.readLock().lock();

@@ -10,12 +10,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What the run folder says about a lab.
+ * The state of a lab, as stored in its run directory.
  *
- * @param kept whether it outlives the process that started it
- * @param ownNetwork whether it has a network namespace of its own
- * @param owner the process that started it
- * @param ownerStarted when that process started, since process ids come round again (epoch ms)
+ * @param kept whether the lab outlives the process that started it
+ * @param ownNetwork whether it has its own network namespace
+ * @param owner the id of the process that started it
+ * @param ownerStarted the start time of that process in epoch milliseconds, because process ids are
+ *     reused
  */
 record LabState(LabPlan plan, boolean kept, boolean ownNetwork, long owner, long ownerStarted) {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -29,7 +30,7 @@ record LabState(LabPlan plan, boolean kept, boolean ownNetwork, long owner, long
         return new LabState(plan, true, ownNetwork, owner, ownerStarted);
     }
 
-    /** Whether nobody answers for this lab any more: its owner died before it could clean up. */
+    /** Returns whether the process that owns this lab died without shutting it down. */
     boolean orphaned() {
         return !kept
                 && ProcessHandle.of(owner)
@@ -46,7 +47,10 @@ record LabState(LabPlan plan, boolean kept, boolean ownNetwork, long owner, long
         }
     }
 
-    /** Reads it, unless the folder is none of a lab or was never completed. */
+    /**
+     * Reads a lab's state. Returns empty if the directory is not a lab's, or was not completely set
+     * up.
+     */
     static Optional<LabState> read(RunFolder run) {
         try {
             return Files.exists(file(run))

@@ -10,20 +10,22 @@ public final class Labs {
 
     private Labs() {}
 
-    /** The lab that {@code ./pgbaton lab up} or {@code demo --keep} left running. */
+    /**
+     * Returns the lab that {@code ./pgbaton lab up} or {@code demo --keep} left running, if any.
+     */
     public static Optional<Lab> running() {
         return RunFolder.current()
                 .filter(run -> new RunCgroups(run.name()).populated())
                 .flatMap(run -> LabState.read(run).map(state -> Lab.attach(state, run)));
     }
 
-    /** The running lab, or a message that there is none. */
+    /** Returns the running lab, or throws a {@link LabFailure} if there is none. */
     public static Lab require() {
         return running()
                 .orElseThrow(() -> new LabFailure("no lab is up", "Start one: ./pgbaton lab up"));
     }
 
-    /** Fails while a lab is up that commands speak to. */
+    /** Throws a {@link LabFailure} if a lab that commands connect to is already running. */
     public static void requireNone() {
         sweepOrphans();
         running()
@@ -35,7 +37,7 @@ public final class Labs {
                         });
     }
 
-    /** Ends labs whose owner was killed before it could clean up. */
+    /** Shuts down labs whose owning process was killed before it could clean up. */
     static void sweepOrphans() {
         for (RunFolder run : RunFolder.all()) {
             LabState.read(run)

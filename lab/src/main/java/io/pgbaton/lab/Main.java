@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The lab's commands, behind the entry script {@code ./pgbaton}. */
+/** The entry point of the lab's commands, which the script {@code ./pgbaton} runs. */
 @Command(
         name = "pgbaton",
         mixinStandardHelpOptions = true,
@@ -19,7 +19,10 @@ public final class Main {
 
     private Main() {}
 
-    /** Exit status: 0 done, 1 a failure that was told, 2 bad usage. */
+    /**
+     * Runs a command. The exit status is 0 for success, 1 for a reported failure, and 2 for a usage
+     * error.
+     */
     public static void main(String[] arguments) {
         System.exit(
                 new CommandLine(new Main())

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** JVMs that record what they learn write it when they end in good order: lets them. */
+/**
+ * Shuts down cleanly the JVMs that are recording AOT caches, because they write the recording only
+ * on a clean exit.
+ */
 record Recordings(RunCgroups cgroups, ServerProcess processes) {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -29,7 +32,7 @@ record Recordings(RunCgroups cgroups, ServerProcess processes) {
                     PATIENCE,
                     () -> recording.stream().noneMatch(s -> cgroups.host(s.host()).populated()));
         } catch (LabFailure e) {
-            // Then without: the next lab starts as slowly as this one.
+            // Continue without the recordings; the next lab starts as slowly as this one.
         }
         recording.forEach(Server::keepRecording);
     }

@@ -4,16 +4,19 @@ import io.pgbaton.lab.distance.Region;
 import java.util.List;
 import java.util.Locale;
 
-/** A data centre of a lab that has two. Of each kind of host but the nodes, b has the second. */
+/**
+ * A data center of a two-site lab. Site b has the second host of each kind, and the nodes pg4 and
+ * pg5.
+ */
 public enum Site {
-    /** Serves at first. */
+    /** The initially active site. */
     A,
     B;
 
-    /** The only vantage; each site has a monitor for it. */
+    /** The name of the only vantage. Each site has one health-monitor for it. */
     public static final String VANTAGE = "here";
 
-    /** Where a host is: pg4, etcd2 and monitor-b are at b. */
+    /** Returns the site of a host. For example, pg4, etcd2 and monitor-b are at site b. */
     public static Site of(String host) {
         boolean second =
                 host.startsWith("pg") && Character.isDigit(host.charAt(2))
@@ -26,12 +29,12 @@ public enum Site {
         return of(host) == this;
     }
 
-    /** The names of its PostgreSQL nodes. */
+    /** Returns the names of this site's PostgreSQL nodes. */
     public List<String> nodes() {
         return this == A ? List.of("pg1", "pg2", "pg3") : List.of("pg4", "pg5");
     }
 
-    /** The host of its coordinator. */
+    /** Returns the host of this site's coordinator. */
     public String coordinator() {
         return "coordinator-" + number();
     }
@@ -40,7 +43,7 @@ public enum Site {
         return this == A ? B : A;
     }
 
-    /** As the cluster file and the command have it. */
+    /** Returns the site's name as used in the cluster file and on the command line. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

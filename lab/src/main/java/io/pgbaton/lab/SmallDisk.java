@@ -12,10 +12,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 /**
- * A disk of a node's own that can run full: a file system in memory, of a bounded size, in place of
- * the node's folder. The lab unmounts it when it is closed, by the process that mounted it.
+ * A size-limited tmpfs mounted on a node's directory, for simulating a full disk. It is unmounted
+ * when the process that mounted it closes the lab.
  *
- * @param folder the node's folder
+ * @param folder the node's directory
  */
 public record SmallDisk(Path folder) {
     private static final int MEGABYTES = 1024;
@@ -24,12 +24,12 @@ public record SmallDisk(Path folder) {
     private static final long PAGE = 4096;
     private static final int AT_ONCE = 1 << 20;
 
-    /** The disk of a node that has one. */
+    /** Returns the disk of a node that has already been moved to one. */
     public static SmallDisk of(Lab lab, String node) {
         return new SmallDisk(lab.run().of(lab.node(node).name()));
     }
 
-    /** Moves a node's files to a disk of its own; the node is restarted. */
+    /** Moves a node's files to a new size-limited disk, and restarts the node. */
     public static SmallDisk under(Lab lab, String node) {
         SmallDisk disk = of(lab, node);
         Path aside = disk.folder.resolveSibling(node + "-aside");
@@ -51,7 +51,10 @@ public record SmallDisk(Path folder) {
         return disk;
     }
 
-    /** WAL alone must not fill it however long the lab runs: with what is kept, half a gigabyte. */
+    /**
+     * Limits the WAL to about half a gigabyte, including retained segments, so that WAL alone never
+     * fills the disk.
+     */
     private static void boundWal(Path settings) {
         try {
             Files.writeString(settings, "max_wal_size = 256MB\n", StandardOpenOption.APPEND);
@@ -61,10 +64,10 @@ public record SmallDisk(Path folder) {
     }
 
     /**
-     * Fills it. Servers write meanwhile, and give room back: what was taken stays taken, and it is
-     * full once none is to be seen.
+     * Fills the disk. The servers write and free space at the same time, so the filler file grows
+     * until no excess space is observed.
      *
-     * @param left how many bytes stay free
+     * @param left the number of bytes to leave free
      */
     public void fill(long left) {
         Await.until(
@@ -85,7 +88,7 @@ public record SmallDisk(Path folder) {
             }
             return true;
         } catch (IOException e) {
-            // Somebody has taken the room that was just seen.
+            // Another process used the free space first.
             return false;
         }
     }
@@ -94,7 +97,7 @@ public record SmallDisk(Path folder) {
         return Files.getFileStore(folder).getUsableSpace() - left;
     }
 
-    /** There is room again. */
+    /** Frees the space that {@link #fill} used. */
     public void free() {
         Commands.run("rm", "-f", folder.resolve(FILLER).toString());
     }

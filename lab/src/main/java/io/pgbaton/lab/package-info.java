@@ -1,3 +1,6 @@
-/** Real servers on one machine, on hosts that can be killed, frozen, cut off and started again. */
+/**
+ * A test cluster of real servers on one machine, on simulated hosts that can be killed, frozen,
+ * disconnected and restarted.
+ */
 @org.jspecify.annotations.NullMarked
 package io.pgbaton.lab;

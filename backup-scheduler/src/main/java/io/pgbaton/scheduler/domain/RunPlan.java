@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands in the store about one kind of run, and what is to be done about it. Of due times
- * that were missed the newest is made up for, once.
+ * Decides the scheduler's next step for one kind of run (backup or drill), from the state stored in
+ * etcd. If several scheduled times were missed, only the latest is run, once.
  *
- * @param schedule null: only when somebody asks
- * @param incremental when a backup is due that may be incremental; null: never
- * @param served the newest due time that was served; null: the schedule is new
- * @param run the newest one; null: none yet
- * @param bare whether the cluster has moved to a place in the repository that has no full backup
+ * @param schedule the schedule of full backups or drills, or null if runs start only on request
+ * @param incremental the schedule of incremental backups, or null if there is none
+ * @param served the latest scheduled time that has been handled, or null if the schedule is new
+ * @param run the latest run, or null if there has been none
+ * @param bare whether the cluster has moved to a repository location that has no full backup
  */
 public record RunPlan(
         RunKind kind,
@@ -29,38 +29,46 @@ public record RunPlan(
         @Nullable BackupRun run,
         boolean bare) {
 
-    /** So often is one begun that does not come to its end. */
+    /** The maximum number of attempts for one run. */
     public static final int TRIES = 3;
 
     private static final Duration PAUSE = Duration.ofMinutes(1);
 
-    /** More than the clocks of two schedulers differ by. */
+    /** An upper bound for the clock difference between two schedulers. */
     private static final Duration SKEW = Duration.ofHours(1);
 
-    /** What is to be done now. */
+    /** The action that the scheduler takes next. */
     public sealed interface Step {
 
-        /** Nothing. */
+        /** No run is due, so the scheduler does nothing. */
         record Rest() implements Step {}
 
-        /** The schedule is new: what was due before it does not count. */
+        /**
+         * Records the time from which a new schedule applies. Earlier scheduled times are ignored.
+         */
         record Note(Instant from) implements Step {}
 
         /**
-         * A due time has come: it is noted as served together with the run.
+         * Starts a run for a scheduled time that has arrived. The time is marked as handled in the
+         * same transaction that stores the run.
          *
-         * @param incremental whether nothing but an incremental backup is due
+         * @param incremental whether only an incremental backup is due
          */
         record Due(Instant at, boolean incremental) implements Step {}
 
-        /** One that waits, or that was left in its midst by a scheduler that is gone. */
+        /**
+         * Starts a run that is waiting, or restarts one that a previous scheduler left unfinished.
+         */
         record Begin(BackupRun run) implements Step {}
 
-        /** One that has ended too many schedulers, or was asked for too long ago. */
+        /**
+         * Fails a run that has used all its attempts without finishing, or whose request has
+         * expired.
+         */
         record GiveUp(BackupRun run, String why) implements Step {}
     }
 
-    /** Of a cluster that has backups. */
+    /** Creates the plan for one kind of run from a cluster's backup configuration. */
     public static RunPlan of(
             RunKind kind,
             Backup backup,
@@ -72,7 +80,7 @@ public record RunPlan(
                 : new RunPlan(kind, backup.drills(), null, served, run, false);
     }
 
-    /** Decides. */
+    /** Returns the step to take at the given time. */
     public Step next(Instant now) {
         if (run != null && !run.over()) {
             return unfinished(run, now);
@@ -83,14 +91,15 @@ public record RunPlan(
         if (schedule == null) {
             return new Step.Rest();
         }
-        // A clock that was ahead for a while may have served what is yet to come.
+        // If a clock was temporarily ahead, the time marked as handled may be in the future.
         if (served == null || served.isAfter(now.plus(SKEW))) {
             return new Step.Note(now);
         }
         Optional<Instant> full = schedule.since(served, now);
         Optional<Instant> less =
                 incremental == null ? Optional.empty() : incremental.since(served, now);
-        // A full backup serves both, and one that failed is still owed.
+        // A full backup satisfies both schedules. If the last full backup failed, the next one is
+        // full too.
         boolean owed = run != null && run.state() == BackupRun.State.FAILED && !run.incremental();
         return Stream.of(full, less)
                 .flatMap(Optional::stream)

@@ -1,4 +1,4 @@
-/** What is to be run next: decided from records, without I/O. */
+/** Decides from stored records which backup or drill runs next. Performs no I/O. */
 @NullMarked
 package io.pgbaton.scheduler.domain;
 

@@ -25,10 +25,11 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Looks whether the primary's log arrives in the repository: makes room for it there at first, and
- * tells when it has not been sent, or was refused, for a while. During a major upgrade the same for
- * the side that does not serve, which has to be let archive as well. On a thread of its own, since
- * a backup takes hours.
+ * Monitors WAL archiving on the primary. Prepares the repository first, then raises {@code
+ * archive-behind} if archiving has been disabled or failing for some time.
+ *
+ * <p>During a major upgrade it also monitors the inactive side, and grants that side permission to
+ * archive. Runs on its own thread, because a backup can take hours.
  */
 final class ArchiveWatch implements Runnable {
 
@@ -37,7 +38,9 @@ final class ArchiveWatch implements Runnable {
     private static final Logger LOG = Logger.getLogger(ArchiveWatch.class);
     private static final Duration EVERY = Duration.ofSeconds(5);
 
-    /** The side that does not serve is there, and is to have all. */
+    /**
+     * The upgrade states in which the inactive side exists and is expected to receive all changes.
+     */
     private static final Set<State> FOLLOWS =
             EnumSet.of(State.FOLLOWING, State.ASKED, State.EXCHANGED);
 
@@ -47,8 +50,10 @@ final class ArchiveWatch implements Runnable {
     private final Map<Backup, ArchivedSide> sides = new HashMap<>();
 
     /**
+     * Creates the monitor.
+     *
      * @param nanos a monotonic clock
-     * @param tools what reads a repository on this host
+     * @param tools creates the backup tool that reads a repository from this host
      */
     ArchiveWatch(
             BackupContext context,
@@ -72,7 +77,7 @@ final class ArchiveWatch implements Runnable {
         }
     }
 
-    /** Now, at what the store has. */
+    /** Checks archiving once, for the given cluster state. */
     void look(ClusterView now) {
         if (now.follows()) {
             // Only the active site archives and takes backups, so nothing here could resolve these.
@@ -110,7 +115,9 @@ final class ArchiveWatch implements Runnable {
     }
 
     /**
-     * @param taken what the side that serves archives by
+     * Checks archiving on the inactive side of a major upgrade, and permits that side to archive.
+     *
+     * @param taken the {@code archive_command} of the active side, which this side must not share
      */
     private void following(
             ClusterSpec spec, Backup backup, String primary, String serving, String taken) {

@@ -13,8 +13,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in the repository, and how the log of its database arrives there. A cluster has one, and
- * during a major upgrade one for each side.
+ * Tracks WAL archiving from one database into its repository location. A cluster has one such
+ * location, or one for each side during a major upgrade.
  */
 final class ArchivedSide {
 
@@ -44,9 +44,10 @@ final class ArchivedSide {
     }
 
     /**
-     * Makes room for the log, once; says whether there is some.
+     * Prepares the repository to receive WAL, unless that has already succeeded, and returns
+     * whether it is prepared.
      *
-     * @param follows whether it is the side of a major upgrade that does not serve
+     * @param follows whether this is the inactive side of a major upgrade
      */
     boolean prepare(ClusterSpec spec, String primary, boolean follows) {
         ready = ready || does(() -> makeRoom(spec, primary, follows));
@@ -65,7 +66,10 @@ final class ArchivedSide {
         }
     }
 
-    /** Does what the log needs to arrive; says whether it could be done. */
+    /**
+     * Runs a step that archiving depends on, and returns whether it succeeded. A failure is logged
+     * unless it repeats the previous one.
+     */
     boolean does(Runnable work) {
         try {
             work.run();
@@ -81,7 +85,7 @@ final class ArchivedSide {
         }
     }
 
-    /** Notes how the primary fares now. */
+    /** Records the current state of the primary's archiver. */
     void note(String primary, ArchiverState state) {
         well = state.hindrance() == null && state.refused() == null;
         Long since = behindSince;
@@ -96,12 +100,15 @@ final class ArchivedSide {
         }
     }
 
-    /** Whether the log arrived when the primary was asked last. */
+    /** Returns whether archiving worked at the last check of the primary. */
     boolean well() {
         return well;
     }
 
-    /** Why it has not arrived for a while; null: it has, or that is short. */
+    /**
+     * Returns the reason why archiving has been failing, or null if it works or has failed only
+     * briefly.
+     */
     @Nullable String trouble() {
         return trouble;
     }
@@ -119,7 +126,10 @@ final class ArchivedSide {
                 .formatted(primary, state.refused(), found);
     }
 
-    /** What is wrong may show from here, too: say that a key has expired. */
+    /**
+     * Returns the likely cause of an archiving failure. Reading the repository from this host may
+     * reveal it, for example an expired access key.
+     */
     private String cause() {
         if (!hindered.isEmpty()) {
             return hindered;

@@ -11,10 +11,10 @@ import java.time.InstantSource;
 import java.util.function.Consumer;
 
 /**
- * What the runs of one cluster work with.
+ * The dependencies of one cluster's backups and drills.
  *
- * @param events told of what came of them
- * @param drills where a copy of the whole cluster has room
+ * @param events receives the result of each run
+ * @param drills a directory with free space for a copy of the whole cluster
  */
 public record BackupContext(
         String cluster,
@@ -25,10 +25,10 @@ public record BackupContext(
         Path drills,
         InstantSource clock) {
 
-    /** For each answer of a node. */
+    /** The timeout for each response from a node. */
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** The alert stands; it is told once, however often this is said. */
+    /** Raises a critical alert. Repeated calls publish it only once. */
     void alert(String name, String text) {
         alerts.open(
                 new AlertOpened(
@@ -41,7 +41,7 @@ public record BackupContext(
                         clock.instant()));
     }
 
-    /** The alert does not stand. */
+    /** Resolves the alert if it is firing. */
     void clear(String name) {
         alerts.clear(cluster, name, clock.instant());
     }

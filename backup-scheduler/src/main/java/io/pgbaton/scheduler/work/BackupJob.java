@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a backup of the sealed primary. */
+/** Takes a backup of the current (sealed) primary into each repository. */
 final class BackupJob implements Job {
 
     static final String ALERT = "backup-failed";
@@ -37,7 +37,7 @@ final class BackupJob implements Job {
         PrimaryServer primary =
                 PrimaryServer.ask(
                         context.dialer(), spec, topology.primary(), BackupContext.TIMEOUT);
-        // WAL-G would copy it all the same, and call that a backup.
+        // WAL-G would copy a primary that does not archive, and report success.
         ArchiveNeeds.require(context.dialer(), spec, primary.node(), BackupContext.TIMEOUT);
         BackupTool tool = BackupTool.of(backup);
         tool.check();
@@ -60,7 +60,7 @@ final class BackupJob implements Job {
             } catch (DamagedPages e) {
                 throw e;
             } catch (BackupTrouble e) {
-                // The others get theirs.
+                // Continue, so that the other repositories still get a backup.
                 trouble = trouble == null ? e : trouble;
             }
         }

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Restores the newest backup with all the log there is, as if the cluster had gone this moment,
- * looks what it has, and removes it.
+ * Runs a restore drill: restores the newest backup and all archived WAL as if the cluster had just
+ * been lost, verifies the copy, and deletes it.
  */
 final class DrillJob implements Job {
 

@@ -26,9 +26,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks whether the repository has all the log since the newest backup, and whether that is sound.
- * Tells where it is not, and has a backup taken, with which the log begins anew. On a thread of its
- * own, since each segment is read once.
+ * Checks that the repository has all WAL since the newest backup, and that the WAL is intact. If
+ * not, raises {@code wal-missing} and requests a backup, which gives recovery a new starting point.
+ * Runs on its own thread, because it reads every segment once.
  */
 final class HoleWatch implements Runnable {
 
@@ -37,16 +37,21 @@ final class HoleWatch implements Runnable {
     private static final Logger LOG = Logger.getLogger(HoleWatch.class);
     private static final Duration EVERY = Duration.ofMinutes(5);
 
-    /** Segments may arrive in another order than they were written. */
+    /**
+     * The delay before checking again. A gap may be temporary, because segments can arrive out of
+     * order.
+     */
     private static final Duration AGAIN = Duration.ofSeconds(15);
 
     private final BackupContext context;
     private final Supplier<Optional<ClusterView>> view;
 
-    /** The files that were read, of each repository. */
+    /** The WAL files already verified as intact, by repository. */
     private final Map<String, Set<String>> sound = new HashMap<>();
 
-    /** Those of the newest backup, of which a description may be large. */
+    /**
+     * Caches the tablespace OIDs of the newest backup, because a backup's description can be large.
+     */
     private final Map<TakenBackup, Set<String>> spaces = new HashMap<>();
 
     private @Nullable String suspected;
@@ -64,7 +69,7 @@ final class HoleWatch implements Runnable {
             try {
                 pause = view.get().map(this::look).orElse(AGAIN);
             } catch (BackupTrouble e) {
-                // A backup, or the watch over what is sent, tells the same.
+                // A backup or ArchiveWatch reports the same failure.
                 LOG.debugf("log not looked at cluster=%s cause=%s", context.cluster(), e);
             } catch (RuntimeException e) {
                 LOG.errorf(e, "log not looked at cluster=%s", context.cluster());
@@ -73,14 +78,14 @@ final class HoleWatch implements Runnable {
         }
     }
 
-    /** Returns after what time it is worth another look. */
+    /** Checks the WAL archive for gaps once, and returns the delay until the next check. */
     Duration look(ClusterView now) {
         ClusterSpec spec = now.spec();
         if (spec == null || spec.backup() == null || now.topology() == null || now.unsettled()) {
             return AGAIN;
         }
         Topology topology = now.topology().value();
-        // First what was sent, then what has arrived.
+        // Read what the primary has archived before listing the repository.
         PrimaryLog sent =
                 PrimaryLog.ask(
                         context.dialer(),
@@ -111,7 +116,7 @@ final class HoleWatch implements Runnable {
         return EVERY;
     }
 
-    /** What cannot be restored, and why; null: all can. */
+    /** Returns a description of what cannot be restored and why, or null if everything can. */
     private @Nullable String gap(BackupTool tool, Repository repository, PrimaryLog sent) {
         String place = tool.repository().isEmpty() ? "the repository" : tool.repository();
         if (repository.worthless()) {
@@ -137,7 +142,11 @@ final class HoleWatch implements Runnable {
                 .orElse(null);
     }
 
-    /** A copy cannot make one, since it would do so where the cluster has it. */
+    /**
+     * Describes a tablespace that was created after the newest backup, if there is one. A restore
+     * cannot replay its creation, because that would write to the cluster's own tablespace
+     * directory.
+     */
     private Optional<String> newTablespace(
             BackupTool tool, Repository repository, PrimaryLog sent) {
         if (sent.tablespaces().isEmpty() || repository.usable().isEmpty()) {
@@ -156,7 +165,7 @@ final class HoleWatch implements Runnable {
                                         + " is newer than the newest backup");
     }
 
-    /** Whether the newest run has ended with a backup. */
+    /** Returns whether the latest backup run succeeded. */
     private boolean taken() {
         return context.store()
                 .get(BackupKeys.run(context.cluster(), RunKind.BACKUP))
@@ -164,7 +173,10 @@ final class HoleWatch implements Runnable {
                 .isPresent();
     }
 
-    /** Each file is read until it was found sound once. */
+    /**
+     * Returns the first damaged WAL segment since the newest backup. A file that has been found
+     * intact is not read again.
+     */
     private Optional<String> damaged(BackupTool tool, Repository repository) {
         Map<String, String> newest = repository.newest();
         Set<String> known = sound.computeIfAbsent(tool.repository(), any -> new HashSet<>());
@@ -183,7 +195,10 @@ final class HoleWatch implements Runnable {
         return Optional.empty();
     }
 
-    /** Not where another one is under way, which may have begun before the gap. */
+    /**
+     * Requests a backup. Returns false if another one is in progress, because that one may have
+     * started before the gap.
+     */
     private boolean ask() {
         try {
             new BackupRuns(context.store(), context.cluster(), RunKind.BACKUP, context.clock())

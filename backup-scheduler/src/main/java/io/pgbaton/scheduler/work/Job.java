@@ -5,19 +5,19 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.function.Consumer;
 
-/** One kind of run: what is done, and how its end is told. */
+/** Executes one kind of run (backup or drill) and reports its result. */
 interface Job {
 
     /**
-     * Does it; ended when the thread is interrupted.
+     * Executes the run. Interrupting the thread aborts it.
      *
-     * @param run as it was begun
-     * @param progress what it does now, for whoever waits
-     * @return the run at its end
-     * @throws io.pgbaton.backup.BackupTrouble why it failed
+     * @param run the run's record at its start
+     * @param progress receives a description of the current step, for display to a waiting user
+     * @return the record of the completed run
+     * @throws io.pgbaton.backup.BackupTrouble if the run fails
      */
     BackupRun run(ClusterSpec spec, Topology topology, BackupRun run, Consumer<String> progress);
 
-    /** It is given up. */
+    /** Reports that the run has failed and will not be retried. */
     void failed(BackupRun run, String why);
 }

@@ -13,8 +13,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether a major upgrade has moved the cluster to a place in the repository that has no
- * full backup yet. It says so until one is begun: if that fails, it is tried again as any other.
+ * Detects that a major upgrade has moved the cluster to a repository location that has no full
+ * backup yet. Reports this only until a backup starts; if that backup fails, it is retried like any
+ * other.
  */
 final class NewPlace {
 
@@ -27,14 +28,19 @@ final class NewPlace {
     private Instant next = Instant.MIN;
 
     /**
-     * @param tools what reads a repository on this host
+     * Creates the detector.
+     *
+     * @param tools creates the backup tool that reads a repository from this host
      */
     NewPlace(Function<Backup, BackupTool> tools, InstantSource clock) {
         this.tools = tools;
         this.clock = clock;
     }
 
-    /** Whether it has none. */
+    /**
+     * Returns whether a major upgrade has moved the cluster to a location that still needs its
+     * first full backup.
+     */
     boolean bare(Backup backup, @Nullable Versioned<MajorUpgrade> order) {
         if (order == null || !order.value().moved()) {
             return false;
@@ -45,7 +51,7 @@ final class NewPlace {
         return bare && backup.equals(known);
     }
 
-    /** A backup is taken there. */
+    /** Records that a backup has started at the new location. */
     void begun() {
         bare = false;
     }
@@ -55,7 +61,7 @@ final class NewPlace {
             bare = tools.apply(backup).list().stream().noneMatch(TakenBackup::full);
             known = backup;
         } catch (BackupTrouble e) {
-            // The watch over what is sent tells it.
+            // ArchiveWatch reports an unreadable repository.
             next = clock.instant().plus(AGAIN);
         }
     }

@@ -24,9 +24,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the backup of a run into one repository after the other.
+ * Takes the backup of one run, into one repository at a time.
  *
- * @param standby whose files are copied; null: the primary's
+ * @param standby the standby whose files are copied, or null to copy the primary's
  */
 record RepositoryBackup(
         BackupContext context,
@@ -37,7 +37,10 @@ record RepositoryBackup(
         BackupRun run,
         Consumer<String> progress) {
 
-    /** Takes it; says which it is, and why it is another than was asked for. */
+    /**
+     * Takes the backup into one repository. Returns a summary that names the backup and explains
+     * any difference from the requested type or source.
+     */
     String into(BackupTool tool) {
         String place = tool.repository().isEmpty() ? "" : " in " + tool.repository();
         if (run.tries() > 1) {
@@ -69,7 +72,7 @@ record RepositoryBackup(
                 .findFirst();
     }
 
-    /** Returns the node whose files it has. */
+    /** Runs the backup tool, and returns the name of the node whose files were copied. */
     private String copy(BackupTool tool, String place, List<String> remarks) {
         boolean incremental = run.incremental() && read(tool).hasBase();
         if (standby != null && damagedLast(tool.list())) {
@@ -90,7 +93,10 @@ record RepositoryBackup(
         return primary.node();
     }
 
-    /** They may be of the same standby; the primary has pages of its own. */
+    /**
+     * Returns whether the latest backup has damaged pages. They may have come from the standby that
+     * would be copied again, whereas the primary has its own files.
+     */
     private static boolean damagedLast(List<TakenBackup> backups) {
         return !backups.isEmpty() && !backups.getLast().sound();
     }
@@ -106,7 +112,10 @@ record RepositoryBackup(
                         BackupContext.TIMEOUT));
     }
 
-    /** Otherwise it is no backup, and pushes none out. */
+    /**
+     * Throws unless the new backup can be restored. An unusable backup must not count as a success
+     * or expire an older one.
+     */
     private void requireUsable(
             TakenBackup taken, Repository repository, BackupTool tool, String source) {
         if (!taken.sound()) {
@@ -133,7 +142,10 @@ record RepositoryBackup(
         }
     }
 
-    /** The new backup is good, whatever comes of this. */
+    /**
+     * Deletes the backups that are past retention. Returns an error message, or an empty string on
+     * success; a failure here does not invalidate the new backup.
+     */
     private String remove(BackupTool tool, Repository repository) {
         try {
             repository

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This scheduler's part in the election of who looks after one cluster's backups: one scheduler at
- * a time.
+ * This scheduler's participation in the leader election for one cluster, which ensures that only
+ * one scheduler at a time manages the cluster's backups.
  */
 public final class SchedulerElection implements AutoCloseable {
 
@@ -27,12 +27,12 @@ public final class SchedulerElection implements AutoCloseable {
     private final LeaderElection election;
 
     /**
-     * Begins to take part.
+     * Joins the election.
      *
-     * @param id this process's configured name
+     * @param id the configured name of this process
      * @param address {@code host:port} of its HTTP interface
-     * @param context made anew for each term, under its guard
-     * @param view the newest of the cluster
+     * @param context creates a new context for each term, guarded by that term's fence
+     * @param view supplies the latest cluster state
      */
     public SchedulerElection(
             String cluster,
@@ -57,7 +57,10 @@ public final class SchedulerElection implements AutoCloseable {
         election.close();
     }
 
-    /** Each term has threads of its own, which end with it. */
+    /**
+     * Starts the worker threads when this scheduler is elected, and stops them when it loses
+     * leadership.
+     */
     private static final class Terms implements LeaderElection.Listener {
 
         private final Function<Fence, BackupContext> contexts;

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * One term in which this scheduler looks after a cluster's backups: runs what is due or asked for,
- * one after the other, on one thread. Whatever runs is killed when the term ends.
+ * Manages a cluster's backups for one leadership term. Runs scheduled and requested backups and
+ * drills one at a time, on a single thread. A run in progress is killed when the term ends.
  */
 final class SchedulerTerm implements Runnable {
 
@@ -62,7 +62,10 @@ final class SchedulerTerm implements Runnable {
         LOG.infof("looks after backups no more cluster=%s", context.cluster());
     }
 
-    /** Nothing is begun while the write role moves. */
+    /**
+     * Starts any run that is due, except during a failover, switchover or in-place restore, or at a
+     * standby site.
+     */
     private void look(ClusterView now) {
         ClusterSpec spec = now.spec();
         Versioned<Topology> topology = now.topology();
@@ -110,7 +113,10 @@ final class SchedulerTerm implements Runnable {
         }
     }
 
-    /** Whoever waits at a terminal is told at once, unless the primary has changed meanwhile. */
+    /**
+     * Retries or fails a run after an error. A manual run fails at once, because a user is waiting
+     * for it, unless the primary has changed in the meantime.
+     */
     private void failed(RunKind kind, Topology topology, BackupRun run, String why) {
         LOG.warnf("%s failed cluster=%s cause=%s", kind.word(), context.cluster(), why);
         boolean moved = view.get().filter(now -> movedSince(topology, now)).isPresent();

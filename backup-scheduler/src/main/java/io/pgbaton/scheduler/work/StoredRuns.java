@@ -15,14 +15,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** The runs of one cluster in the store, written only while this scheduler looks after it. */
+/**
+ * Reads and writes one cluster's backup and drill runs in etcd. Writes succeed only while this
+ * scheduler is the leader for the cluster.
+ */
 final class StoredRuns {
 
     private final Store store;
     private final String cluster;
     private final Fence fence;
 
-    /** Somebody else looks after the cluster by now, or has just written the same key. */
+    /**
+     * Thrown when another scheduler has become the leader, or another process has just written the
+     * same key.
+     */
     static final class Overtaken extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -38,7 +44,9 @@ final class StoredRuns {
     }
 
     /**
-     * @param bare whether the place in the repository is new, and has no full backup
+     * Reads the stored state for one kind of run and returns its plan.
+     *
+     * @param bare whether the repository location is new and has no full backup
      */
     RunPlan plan(RunKind kind, Backup backup, boolean bare) {
         return RunPlan.of(
@@ -51,12 +59,12 @@ final class StoredRuns {
                 bare);
     }
 
-    /** The schedule counts from here on. */
+    /** Stores the time from which the schedule applies. */
     void note(RunKind kind, Instant from) {
         commit(List.of(replaced(BackupKeys.served(cluster, kind), new BackupKeys.Served(from))));
     }
 
-    /** A due time is served by this run, or neither is written. */
+    /** Creates the run for a scheduled time and marks that time as handled, in one transaction. */
     BackupRun due(RunKind kind, Instant at, boolean incremental) {
         BackupRun run =
                 BackupRun.ask(UUID.randomUUID().toString(), BackupRun.SCHEDULE, at, incremental);

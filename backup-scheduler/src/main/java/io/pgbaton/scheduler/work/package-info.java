@@ -1,4 +1,7 @@
-/** Runs what is due, one at a time, while this scheduler looks after the cluster. */
+/**
+ * Runs the backups and drills that are due, one at a time, while this scheduler is the leader for
+ * the cluster.
+ */
 @NullMarked
 package io.pgbaton.scheduler.work;
 

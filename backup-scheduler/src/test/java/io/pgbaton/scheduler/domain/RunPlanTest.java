@@ -96,7 +96,7 @@ class RunPlanTest {
         assertThat(plan(NOON, thrice).next(NOON)).isInstanceOf(Step.GiveUp.class);
     }
 
-    /** Otherwise there is no backup until the clock has come there again, which may take years. */
+    /** Waiting for the clock to reach the stored future time could mean years without a backup. */
     @Test
     void shouldNotWaitForWhatAClockHadServedThatWasAhead() {
         // Given
@@ -126,13 +126,15 @@ class RunPlanTest {
         assertThat(plan.next(evening.minusSeconds(1))).isEqualTo(new Step.Rest());
         assertThat(plan.next(evening)).isEqualTo(new Step.Due(evening, true));
         assertThat(plan.next(midnight)).isEqualTo(new Step.Due(midnight, false));
-        // The full one that was missed serves the incremental one as well.
+        // The missed full backup also satisfies the incremental schedule.
         assertThat(plan.next(morning)).isEqualTo(new Step.Due(morning, false));
         assertThat(new RunPlan(RunKind.BACKUP, nightly, often, midnight, null, false).next(morning))
                 .isEqualTo(new Step.Due(morning, true));
     }
 
-    /** Otherwise the alert would end, and the last full one be older with each day. */
+    /**
+     * An incremental backup would resolve the alert while the last full backup kept getting older.
+     */
     @Test
     void shouldMakeUpForAFullBackupThatFailed() {
         // Given

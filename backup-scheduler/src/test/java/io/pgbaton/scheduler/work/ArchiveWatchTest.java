@@ -61,7 +61,10 @@ class ArchiveWatchTest {
                         + " s3.example refuses the key");
     }
 
-    /** The alert that is told last shows that nothing was before it. */
+    /**
+     * The test raises another alert at the end. Since that is the only alert published, none was
+     * raised before it.
+     */
     @Test
     void shouldBearWhatIsShort() {
         // Given
@@ -98,7 +101,7 @@ class ArchiveWatchTest {
                                 "orders", "orders", ArchiveWatch.ALERT, ArchivingCluster.NOON));
     }
 
-    /** WAL-G would write the new version's log over the old one's. */
+    /** WAL-G would overwrite the old version's WAL with the new version's. */
     @Test
     void shouldNotLetAnotherMajorVersionArchiveToTheSamePlace() {
         // When
@@ -128,7 +131,7 @@ class ArchiveWatchTest {
         lookFor(time, null);
     }
 
-    /** Looks at its begin and at its end. */
+    /** Runs the archiving check at the start and at the end of the given period. */
     private void lookFor(Duration time, @Nullable MajorUpgrade upgrade) {
         watch.look(cluster.view(upgrade));
         nanos += time.toNanos();

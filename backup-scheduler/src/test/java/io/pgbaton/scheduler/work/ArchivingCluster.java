@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster with backups, whose primary is pg1; a clock that stands still. */
+/** A test cluster with backups configured, pg1 as its primary, and a fixed clock. */
 final class ArchivingCluster {
 
     static final Instant NOON = Instant.parse("2026-12-20T12:00:00Z");
@@ -47,13 +47,15 @@ final class ArchivingCluster {
     final BackupContext context;
     private ArchivingPrimary primary = ArchivingPrimary.good();
 
-    /** By WAL-G. */
+    /** Creates a cluster that is backed up with WAL-G. */
     ArchivingCluster() {
         this("{ engine: wal-g, repository: /etc/wal-g/orders.json }");
     }
 
     /**
-     * @param backup the section of the cluster file
+     * Creates a cluster with the given backup configuration.
+     *
+     * @param backup the backup section of the cluster file
      */
     ArchivingCluster(String backup) {
         file = FILE.formatted(backup);
@@ -70,12 +72,12 @@ final class ArchivingCluster {
                         InstantSource.fixed(NOON));
     }
 
-    /** From now on pg1 is this. */
+    /** Replaces the fake session that answers for pg1. */
     void has(ArchivingPrimary now) {
         primary = now;
     }
 
-    /** It moves to PostgreSQL 18, and both sides are there. */
+    /** Returns a major upgrade to PostgreSQL 18 in which both sides exist. */
     MajorUpgrade upgrade(boolean moved) {
         return new MajorUpgrade(
                 "1",
@@ -99,13 +101,15 @@ final class ArchivingCluster {
     }
 
     /**
-     * @param upgrade that is under way; null: none
+     * Returns the cluster state.
+     *
+     * @param upgrade the major upgrade in progress, or null if there is none
      */
     ClusterView view(@Nullable MajorUpgrade upgrade) {
         return view(spec, null, upgrade);
     }
 
-    /** A switchover from pg1 has begun. */
+    /** Returns the cluster state during a switchover from pg1. */
     ClusterView duringSwitchover() {
         return view(
                 spec,
@@ -113,7 +117,7 @@ final class ArchivingCluster {
                 null);
     }
 
-    /** As seen from a site that has handed over to that of pg1. */
+    /** Returns the cluster state at the standby site, while pg1's site is the active one. */
     ClusterView atStandbySite() {
         return view(ClusterFiles.atSite("b", ""), null, null);
     }

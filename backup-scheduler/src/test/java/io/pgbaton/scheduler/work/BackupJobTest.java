@@ -15,7 +15,7 @@ class BackupJobTest {
     private final ArchivingCluster cluster = new ArchivingCluster();
     private final List<String> progress = new ArrayList<>();
 
-    /** WAL-G would copy it, and nobody could restore the copy. */
+    /** WAL-G would copy such a primary, but the backup could not be restored. */
     @Test
     void shouldCopyNothingOfAPrimaryThatDoesNotArchive() {
         // Given

@@ -16,7 +16,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A repository without files, and a tool that copies nothing. Each backup lies in segment 8. */
+/**
+ * An in-memory backup tool and repository that copies no files. Every backup starts and ends in WAL
+ * segment 8.
+ */
 final class MemoryRepository implements BackupTool {
 
     private static final String SEGMENT = "000000020000000000000008";
@@ -25,17 +28,17 @@ final class MemoryRepository implements BackupTool {
     private boolean standbysAway;
     private @Nullable String refusal;
 
-    /** From now on no standby can be reached. */
+    /** Makes all later backups from a standby fail, as if it were unreachable. */
     void loseStandbys() {
         standbysAway = true;
     }
 
-    /** From now on it cannot be read. */
+    /** Makes all later attempts to list the backups fail with this message. */
     void refuse(String why) {
         refusal = why;
     }
 
-    /** Has a backup, its pages sound or not. */
+    /** Adds a backup to the repository, with or without damaged pages. */
     void add(String label, boolean sound, @Nullable String base) {
         backups.add(
                 new TakenBackup(

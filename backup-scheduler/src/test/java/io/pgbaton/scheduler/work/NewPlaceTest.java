@@ -39,7 +39,7 @@ class NewPlaceTest {
         assertThat(places.bare(backup, order(true))).isFalse();
     }
 
-    /** A cluster that has never had a backup waits for its schedule. */
+    /** Without a major upgrade, a cluster's first backup is taken at its scheduled time. */
     @Test
     void shouldLeaveAloneWhatWasNotMoved() {
         assertThat(places.bare(backup, null)).isFalse();

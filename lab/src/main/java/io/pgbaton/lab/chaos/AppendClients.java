@@ -18,11 +18,14 @@ import java.util.random.RandomGeneratorFactory;
 import java.util.stream.IntStream;
 
 /**
- * Clients that append to a few lists at a time and read them, through the pool and directly, and
- * write each step down. After an error they connect anew.
+ * Clients that append to and read a few lists at a time, through the pool and directly, and record
+ * each operation in the history. They reconnect after an error.
  */
 final class AppendClients implements AutoCloseable {
-    /** How many lists are in use at a time, and how many appends each gets before it retires. */
+    /**
+     * The number of lists in use at a time. The next constant is the number of appends after which
+     * a list is retired.
+     */
     private static final int IN_USE = 8;
 
     private static final int RETIREMENT = 40;
@@ -38,14 +41,16 @@ final class AppendClients implements AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * @param firstList the lists from here on are these clients' own
+     * Creates a group with no clients yet.
+     *
+     * @param firstList the first key of the range of lists reserved for these clients
      */
     AppendClients(History history, int firstList) {
         this.history = history;
         this.firstList = firstList;
     }
 
-    /** Adds clients; they begin at once. */
+    /** Adds clients and starts them immediately. */
     void start(Route route, Connector connector, int count) {
         for (int i = 0; i < count; i++) {
             int client = threads.size() + 1;
@@ -59,17 +64,17 @@ final class AppendClients implements AutoCloseable {
         }
     }
 
-    /** Waits until each client has been answered so many more times. */
+    /** Waits until each client has received the given number of additional responses. */
     void awaitAnswers(int more, Duration patience) {
         awaitAnswers(afterwards(more), patience);
     }
 
-    /** How many answers each client has when it has got so many more. */
+    /** Returns each client's current response count plus the given number. */
     List<Integer> afterwards(int more) {
         return answered.stream().map(count -> count.get() + more).toList();
     }
 
-    /** Waits until each client has so many answers. */
+    /** Waits until each client's response count has reached its target. */
     void awaitAnswers(List<Integer> enough, Duration patience) {
         Await.until(
                 "every client to be answered",
@@ -79,7 +84,7 @@ final class AppendClients implements AutoCloseable {
                                 .allMatch(i -> answered.get(i).get() >= enough.get(i)));
     }
 
-    /** Stops the clients; what they wait for then has an unknown outcome. */
+    /** Stops the clients. Operations still in progress have an unknown outcome. */
     void stop() {
         stopping = true;
         threads.forEach(LockSupport::unpark);
@@ -111,7 +116,7 @@ final class AppendClients implements AutoCloseable {
                     }
                 }
             } catch (SQLException e) {
-                // Whatever an operation had to tell is in the history: this is a failed connect.
+                // The connection attempt failed. Errors of operations are already in the history.
                 LockSupport.parkNanos(AFTER_FAILED_CONNECT.toNanos());
             }
         }
@@ -124,7 +129,7 @@ final class AppendClients implements AutoCloseable {
         return lists.read(pick(random, appends.get()));
     }
 
-    /** One to three of the lists that are in use. */
+    /** Picks one to three of the lists that are in use. */
     private List<Integer> pick(RandomGenerator random, long count) {
         int window = firstList + (int) (count / (IN_USE * RETIREMENT / 2)) * IN_USE;
         return random.ints(window, window + IN_USE)

@@ -2,15 +2,15 @@ package io.pgbaton.lab.chaos;
 
 import io.pgbaton.lab.chaos.history.Violation;
 
-/** Hears what comes of a plan while it is carried out. */
+/** Receives the results of a chaos run as they occur. */
 @FunctionalInterface
 public interface ChaosListener {
-    /** A round is over, whatever came of it. */
+    /** Called when a round has ended, with any outcome. */
     void ended(RoundResult result);
 
-    /** Something is wrong that is no round's alone. */
+    /** Called for a violation that is not part of a round's result. */
     default void found(Violation violation) {}
 
-    /** A planned fault is left out. */
+    /** Called when a planned fault cannot be injected and is skipped. */
     default void skipped(ChaosReport.NotInjected fault) {}
 }

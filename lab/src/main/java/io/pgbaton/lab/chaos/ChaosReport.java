@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What came of a plan.
+ * The results of a chaos run.
  *
- * @param seed gives the same plan again
- * @param rounds each round, in order
- * @param atEnd what is wrong besides: what the looks at everything found, and rounds without an end
- * @param notInjected the planned faults that were left out; they prove nothing either way
+ * @param seed the seed that reproduces the plan
+ * @param rounds the result of each round, in order
+ * @param atEnd other violations: those found by verifying all earlier rounds' data, and rounds that
+ *     did not complete
+ * @param notInjected the planned faults that were skipped, and so were not tested
  */
 public record ChaosReport(
         long seed, List<RoundResult> rounds, List<Violation> atEnd, List<NotInjected> notInjected) {
@@ -19,7 +20,7 @@ public record ChaosReport(
     /**
      * A planned fault that the lab cannot inject.
      *
-     * @param round counts from 1
+     * @param round the round number, starting at 1
      */
     public record NotInjected(int round, FaultKind kind, String reason) {}
 
@@ -29,12 +30,12 @@ public record ChaosReport(
         notInjected = List.copyOf(notInjected);
     }
 
-    /** Whether any fault was injected, and nothing was violated. */
+    /** Returns whether at least one fault was injected and no violation was found. */
     public boolean passed() {
         return !rounds.isEmpty() && violations().isEmpty();
     }
 
-    /** All violations. */
+    /** Returns all violations. */
     public List<Violation> violations() {
         return Stream.concat(
                         rounds.stream().flatMap(round -> round.violations().stream()),

@@ -29,12 +29,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Carries out a plan, round by round. A cluster that does not heal is given up, with its logs, and
- * the rest of the plan goes on with another lab. What has come of it so far can be asked at any
- * time, by any thread.
+ * Executes a fault plan round by round. If the cluster does not recover, its lab is shut down, the
+ * logs are kept, and the plan continues on a new lab. Any thread can read the results so far at any
+ * time.
  */
 public final class ChaosRun {
-    /** After so many rounds everything that was ever acknowledged is looked for. */
+    /** The number of rounds between verifications of all writes that were ever acknowledged. */
     private static final int LOOKED_AT_EACH = 25;
 
     private static final Duration CALM = Duration.ofSeconds(15);
@@ -48,8 +48,11 @@ public final class ChaosRun {
     private volatile boolean stopped;
 
     /**
-     * @param labs starts a lab of everything, which nobody has adopted yet; it is closed here
-     * @param listener hears of each round when it is over
+     * Creates a run.
+     *
+     * @param labs starts a complete lab whose cluster has not been adopted yet; this class closes
+     *     it
+     * @param listener receives the result of each round
      */
     public ChaosRun(Supplier<Lab> labs, FaultPlan plan, ChaosListener listener) {
         this.labs = labs;
@@ -57,7 +60,7 @@ public final class ChaosRun {
         this.listener = listener;
     }
 
-    /** Runs all rounds that are planned, or those before it is {@link #stop stopped}. */
+    /** Runs all planned rounds, or until {@link #stop} is called. */
     public ChaosReport run() {
         int next = 0;
         while (next < plan.rounds().size() && !stopped) {
@@ -73,25 +76,28 @@ public final class ChaosRun {
         return report();
     }
 
-    /** What has come of it so far. */
+    /** Returns the results so far. */
     public ChaosReport report() {
         return new ChaosReport(plan.seed(), results, besides, notInjected);
     }
 
     /**
-     * Ends it where it is, the lab being taken down by somebody else: what the round that runs
-     * comes to says nothing any more.
+     * Stops the run because the lab is being shut down externally. The result of the current round
+     * is discarded.
      */
     public void stop() {
         stopped = true;
     }
 
-    /** Whether it was stopped. */
+    /** Returns whether {@link #stop} was called. */
     public boolean stopped() {
         return stopped;
     }
 
-    /** Goes on from a round until the end, or until the cluster is stuck; returns the next one. */
+    /**
+     * Runs rounds on one lab until the plan ends or the cluster is stuck, and returns the index of
+     * the next round.
+     */
     private int on(Lab lab, int first) {
         EarlierRounds earlierRounds = new EarlierRounds();
         PendingStarts pendingStarts = new PendingStarts();
@@ -133,7 +139,9 @@ public final class ChaosRun {
         return plan.rounds().size();
     }
 
-    /** The faults of a round that this lab can inject; the others are reported. */
+    /**
+     * Returns the faults of a round that this lab can inject, and reports the others as skipped.
+     */
     private List<PlannedFault> injectable(Lab lab, int round) {
         List<PlannedFault> faults = new ArrayList<>();
         for (PlannedFault fault : plan.rounds().get(round)) {
@@ -149,7 +157,7 @@ public final class ChaosRun {
         return faults;
     }
 
-    /** A round that could not be run to its end says nothing of the cluster for certain. */
+    /** Reports a round that could not be completed, which leaves the cluster's state uncertain. */
     private void failed(Lab lab, int round, RuntimeException e) {
         if (stopped) {
             return;
@@ -171,7 +179,10 @@ public final class ChaosRun {
         listener.found(violation);
     }
 
-    /** What was there after each round has to be there after all of them. */
+    /**
+     * Verifies that the data of all earlier rounds is still on the primary, and returns whether it
+     * is.
+     */
     private boolean settled(Lab lab, EarlierRounds earlierRounds, EtcdJsonClient etcd) {
         Topology topology = etcd.get(Key.topology(LabClusterFile.CLUSTER)).orElseThrow();
         List<Violation> missing;
@@ -195,7 +206,10 @@ public final class ChaosRun {
         return missing.isEmpty();
     }
 
-    /** Writes beside the history what is wrong, and what etcd says; such a run is not tidied up. */
+    /**
+     * Writes the violations and etcd's state next to the round's history, and protects the run
+     * directory from cleanup.
+     */
     private static void keep(Lab lab, long seed, RoundResult result, EtcdJsonClient etcd) {
         lab.run().keep();
         Path file = result.folder().resolve("violations.txt");

@@ -11,25 +11,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What earlier rounds on a lab ended with: it has to be there after all later ones, too. Keeps
- * nothing of a round but what was acknowledged: some 20 kB.
+ * The final data of a lab's earlier rounds, which must survive all later rounds. Stores only the
+ * acknowledged data, about 20 kB per round.
  */
 final class EarlierRounds {
     private final Map<Integer, List<Long>> lists = new HashMap<>();
     private final List<long[]> inserts = new ArrayList<>();
 
     /**
-     * Keeps what a round ended with.
+     * Records the final data of a round.
      *
-     * @param finals its lists
-     * @param acknowledgedIds its inserts
+     * @param finals the round's lists
+     * @param acknowledgedIds the ids of the round's acknowledged inserts
      */
     void keep(Map<Integer, List<Long>> finals, long[] acknowledgedIds) {
         lists.putAll(finals);
         inserts.add(acknowledgedIds);
     }
 
-    /** What is missing on the primary now. */
+    /** Returns violations for the recorded data that is now missing on the primary. */
     List<Violation> check(Connection primary) throws SQLException {
         List<Violation> found = new ArrayList<>(compare(lists, everything(primary)));
         long lost = 0;
@@ -45,8 +45,8 @@ final class EarlierRounds {
     }
 
     /**
-     * A list may have grown since, by an append whose outcome nobody had told. It may not shrink or
-     * change.
+     * Returns a violation for each list that has shrunk or changed. A list may have grown through
+     * an append whose outcome was unknown.
      */
     static List<Violation> compare(
             Map<Integer, List<Long>> before, Map<Integer, List<Long>> after) {

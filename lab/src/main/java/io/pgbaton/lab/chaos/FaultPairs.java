@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Which second fault comes with a first one: each that goes with it in turn, so that a long plan
- * crosses every two kinds that can be there at a time. Used by one plan.
+ * Chooses a round's second fault by cycling through the kinds compatible with the first, so that a
+ * long plan covers every possible pair. Each instance serves one plan.
  */
 final class FaultPairs {
     private final List<FaultKind> kinds;
@@ -19,15 +19,17 @@ final class FaultPairs {
     private final Map<FaultKind, List<FaultKind>> left = new EnumMap<>(FaultKind.class);
 
     /**
-     * @param kinds those that may come
-     * @param random settles the order
+     * Creates the chooser.
+     *
+     * @param kinds the fault kinds to choose from
+     * @param random determines the order
      */
     FaultPairs(List<FaultKind> kinds, Random random) {
         this.kinds = kinds;
         this.random = random;
     }
 
-    /** The next one that goes with this; empty when none does. */
+    /** Returns the next kind that is compatible with the first, or empty if there is none. */
     Optional<FaultKind> with(FaultKind first) {
         List<FaultKind> partners = left(first);
         if (partners.isEmpty()) {

@@ -11,14 +11,16 @@ import java.util.Random;
 import java.util.function.Function;
 
 /**
- * Which faults befall the cluster, one or two at a time. A pure function of the seed: the same seed
- * gives the same faults in the same order, with the same times.
+ * The faults to inject in a chaos run, one or two at a time. The same seed always produces the same
+ * faults, in the same order and with the same timing.
  *
- * @param seed what it was made from
+ * @param seed the seed from which the plan was generated
  * @param rounds the faults of each round; the cluster is healthy between rounds
  */
 public record FaultPlan(long seed, List<List<PlannedFault>> rounds) {
-    /** Of how many rounds of a hundred two faults are wanted; not for each there is a second. */
+    /**
+     * The percentage of rounds in which a second fault is attempted. Not every attempt selects one.
+     */
     private static final int PAIRS = 25;
 
     public FaultPlan {
@@ -26,22 +28,22 @@ public record FaultPlan(long seed, List<List<PlannedFault>> rounds) {
     }
 
     /**
-     * Plans faults. Each kind comes once before one comes twice.
+     * Generates a plan in which every kind occurs once before any is repeated.
      *
-     * @param count how many faults; 1 or more
-     * @param kinds which kinds; not empty
+     * @param count the number of faults, at least 1
+     * @param kinds the fault kinds to use; not empty
      */
     public static FaultPlan of(long seed, int count, List<FaultKind> kinds) {
-        // Its algorithm is specified: seeds mean the same on every Java.
+        // Random's algorithm is specified, so a seed gives the same plan on every Java version.
         Random random = new Random(seed);
         return of(seed, count, kinds, random, first -> byChance(first, kinds, random));
     }
 
     /**
-     * Plans faults, with a share of rounds that have two, in which every kind is crossed with each
-     * that it goes with.
+     * Generates a plan in which a given share of the rounds has two faults, cycling through all
+     * compatible pairs.
      *
-     * @param pairs how many rounds of a hundred; 0 to 100
+     * @param pairs the percentage of rounds with two faults, 0 to 100
      */
     public static FaultPlan crossed(long seed, int count, List<FaultKind> kinds, int pairs) {
         if (pairs < 0 || pairs > 100) {
@@ -92,12 +94,12 @@ public record FaultPlan(long seed, List<List<PlannedFault>> rounds) {
         return new FaultPlan(seed, rounds);
     }
 
-    /** Whether a kind is among them. */
+    /** Returns whether the plan contains a fault of the given kind. */
     public boolean has(FaultKind kind) {
         return rounds.stream().flatMap(List::stream).anyMatch(fault -> fault.kind() == kind);
     }
 
-    /** How many faults there are. */
+    /** Returns the total number of faults. */
     public int size() {
         return rounds.stream().mapToInt(List::size).sum();
     }
@@ -115,8 +117,9 @@ public record FaultPlan(long seed, List<List<PlannedFault>> rounds) {
     }
 
     /**
-     * Four in five last no longer than is {@linkplain FaultKind#usual() usual}; the others are
-     * there for what comes late. Short times are more frequent than long ones within both.
+     * Plans one fault. Four in five last at most the {@linkplain FaultKind#usual() usual} duration;
+     * the rest last longer, to test delayed reactions. Within both ranges, short durations are more
+     * likely.
      */
     private static PlannedFault planned(FaultKind kind, Duration delay, Random random) {
         boolean usual = random.nextInt(5) > 0;

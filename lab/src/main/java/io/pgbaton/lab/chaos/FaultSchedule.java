@@ -15,10 +15,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Strikes the faults of a round on the caller's thread, and undoes them side by side: each at its
- * time, or, of those that {@linkplain PlannedFault#brief() may be brief}, as soon as it has had its
- * effect. How long a fault lasts is counted from when it is there: some take a while to strike.
- * Used once.
+ * Injects the faults of one round on the caller's thread, and removes them concurrently. A fault is
+ * removed when its duration has passed or, if it {@linkplain PlannedFault#brief() may be brief}, as
+ * soon as it has had its effect. The duration starts when injection is complete, because some
+ * faults take time to inject. Single use.
  */
 final class FaultSchedule {
     private static final Duration LOOK = Duration.ofMillis(100);
@@ -26,7 +26,10 @@ final class FaultSchedule {
     private final List<Planned> waiting = new ArrayList<>();
     private final List<Struck> struck = new ArrayList<>();
 
-    /** A service that was killed takes seconds to be ready again: nothing else waits for it. */
+    /**
+     * The removals in progress. They run in the background, because a killed service takes seconds
+     * to restart.
+     */
     private final List<Future<?>> undoing = new ArrayList<>();
 
     private record Planned(PlannedFault plan, Fault fault) {
@@ -36,9 +39,9 @@ final class FaultSchedule {
     }
 
     /**
-     * One that is there.
+     * A fault that is currently active.
      *
-     * @param until when it is undone, by the monotonic clock
+     * @param until the {@code System.nanoTime()} at which it is removed
      */
     private record Struck(Planned planned, long until) {}
 
@@ -49,12 +52,12 @@ final class FaultSchedule {
     }
 
     /**
-     * Runs it to its end: all is undone when it returns.
+     * Runs the schedule, and returns when all faults have been removed.
      *
-     * @param notes hears what is done before it is done
-     * @param over whether the faults have had their effect; asked all the time
-     * @param beforeLastUndo is done when the last fault is about to be undone
-     * @throws LabFailure when something cannot be done; what has struck is undone then
+     * @param notes receives a message before each injection and removal
+     * @param over returns whether the faults have had their effect; polled continuously
+     * @param beforeLastUndo runs just before the last fault is removed
+     * @throws LabFailure if a step fails; the active faults are removed first
      */
     void run(Consumer<String> notes, BooleanSupplier over, Runnable beforeLastUndo) {
         long begin = System.nanoTime();
@@ -95,14 +98,14 @@ final class FaultSchedule {
     private void strike(Consumer<String> notes) {
         Planned next = waiting.removeFirst();
         notes.accept(next.name());
-        // Undone even where it strikes only in part.
+        // Register the fault first, so that it is undone even if the injection fails halfway.
         struck.add(new Struck(next, Long.MAX_VALUE));
         next.fault().strike();
         struck.removeLast();
         struck.add(new Struck(next, System.nanoTime() + next.plan().lasts().toNanos()));
     }
 
-    /** One whose time is over. */
+    /** Returns an active fault that is due for removal. */
     private Optional<Struck> past(BooleanSupplier over) {
         long now = System.nanoTime();
         return struck.stream()

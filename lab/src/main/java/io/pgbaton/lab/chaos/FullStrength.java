@@ -24,11 +24,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whether a cluster is back to full strength: what the next fault begins from. It looks past
- * pgbaton, at the hosts, at etcd and at the nodes themselves.
+ * Checks that the cluster is fully healthy, which is the starting state of every round. Inspects
+ * the hosts, etcd and the nodes directly, without relying on pgbaton's reports.
  */
 final class FullStrength {
-    /** A fenced primary is restarted each minute, a rule grows in steps, two cores are shared. */
+    /**
+     * The timeout for recovery. It allows for a fenced primary being restarted only once a minute,
+     * the quorum rule growing in steps, and all servers sharing two cores.
+     */
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
     private static final Duration LOOK = Duration.ofMillis(100);
@@ -42,9 +45,9 @@ final class FullStrength {
     }
 
     /**
-     * Waits until it is whole.
+     * Waits until the cluster is fully healthy.
      *
-     * @throws LabFailure when it is not in time; tells what is missing
+     * @throws LabFailure on timeout; the message names the unmet condition
      */
     void await() {
         String[] missing = {"nothing"};
@@ -62,7 +65,7 @@ final class FullStrength {
         }
     }
 
-    /** What is missing, the first thing that was found; empty when the cluster is whole. */
+    /** Returns the first unmet condition, or empty if the cluster is fully healthy. */
     Optional<String> missing() {
         for (String host : lab.hosts()) {
             if (lab.state(host) != HostState.UP) {
@@ -124,7 +127,7 @@ final class FullStrength {
                 names.add(row.getString(1));
             }
         } catch (SQLException e) {
-            // Then nobody streams, as far as anybody can tell.
+            // If the primary cannot be queried, assume that no standby is streaming.
         }
         return names;
     }

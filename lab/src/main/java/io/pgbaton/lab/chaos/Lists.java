@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The append workload's table, as one client uses it over one connection. */
+/** One client's access, over one connection, to the table of the list-append workload. */
 record Lists(Connection connection, History history, int client, Route route) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -44,7 +44,7 @@ record Lists(Connection connection, History history, int client, Route route) {
                          FROM pgbaton_lists WHERE list = ANY (?))
                     """;
 
-    /** Makes the table where it is missing. */
+    /** Creates the table if it does not exist. */
     static void makeTable(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(
@@ -53,7 +53,7 @@ record Lists(Connection connection, History history, int client, Route route) {
         }
     }
 
-    /** The lists from one to another, without the latter. */
+    /** Returns the lists with keys from {@code from} (inclusive) to {@code to} (exclusive). */
     static Map<Integer, List<Long>> between(Connection connection, int from, int to)
             throws SQLException {
         try (PreparedStatement select =
@@ -69,7 +69,10 @@ record Lists(Connection connection, History history, int client, Route route) {
         }
     }
 
-    /** Appends to each list in one transaction; false when the connection is of no use any more. */
+    /**
+     * Appends to each list in one transaction. Returns false after an error, when the connection
+     * must be replaced.
+     */
     boolean append(List<Integer> lists) {
         long id = history.append(client, route, lists);
         boolean asked = false;
@@ -94,13 +97,16 @@ record Lists(Connection connection, History history, int client, Route route) {
             history.appended(id, place);
             return true;
         } catch (SQLException e) {
-            // A transaction whose COMMIT was never sent is rolled back, whoever is at fault.
+            // A transaction whose COMMIT was never sent is rolled back, whatever the error.
             history.failed(id, asked ? Ending.INFO : Ending.FAIL, told(e));
             return false;
         }
     }
 
-    /** Reads the lists in one statement; false when the connection is of no use any more. */
+    /**
+     * Reads the lists in one statement. Returns false after an error, when the connection must be
+     * replaced.
+     */
     boolean read(List<Integer> lists) {
         long id = history.read(client, route, lists);
         try {

@@ -17,7 +17,10 @@ import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
-/** All clients of one round: unique inserts and appends, through the pool and directly. */
+/**
+ * The client workload of one round: unique inserts and list appends, both through the pool and
+ * directly on the primary.
+ */
 final class Load implements AutoCloseable {
     private static final int POOLED = 3;
     private static final int POOLED_PER_SECOND = 60;
@@ -25,7 +28,7 @@ final class Load implements AutoCloseable {
     private static final int APPENDING = 2;
     private static final int ANSWERS = 3;
 
-    /** A client that waits for longer than this has no hope left and connects anew. */
+    /** The socket timeout in seconds, after which a client gives up and reconnects. */
     private static final String POOL_PATIENCE_S = "20";
 
     private static final String DIRECT_PATIENCE_S = "5";
@@ -41,9 +44,9 @@ final class Load implements AutoCloseable {
     }
 
     /**
-     * Starts them and waits until each has been served.
+     * Starts the clients, and waits until the inserting ones have been served.
      *
-     * @param primary whom the topology names, now and later
+     * @param primary supplies the current primary according to the topology
      * @param firstList see {@link AppendClients}
      */
     static Load start(Lab lab, Supplier<String> primary, History history, int firstList) {
@@ -60,7 +63,7 @@ final class Load implements AutoCloseable {
                     "See PgBouncer's log.",
                     e);
         }
-        // They begin by themselves, while the others are waited for.
+        // The append clients start in the background, while this thread waits for the others.
         AppendClients appends = new AppendClients(history, firstList);
         appends.start(Route.POOL, pool, APPENDING);
         appends.start(Route.DIRECT, straight, APPENDING);
@@ -78,12 +81,15 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** Waits until those that append have been answered; those that insert have when they start. */
+    /**
+     * Waits until the append clients have received responses. The inserting clients already have
+     * when {@link #start} returns.
+     */
     void awaitBegin(Duration patience) {
         appends.awaitAnswers(ANSWERS, patience);
     }
 
-    /** Waits until all of them have been served for a while from now on. */
+    /** Waits until all clients have completed several more operations. */
     void awaitService(Duration patience) {
         List<Integer> answers = appends.afterwards(ANSWERS);
         long pool = pooled.acknowledgedCount() + POOLED_PER_SECOND / 4;
@@ -99,24 +105,30 @@ final class Load implements AutoCloseable {
         appends.awaitAnswers(answers, patience);
     }
 
-    /** Whether clients of the pool have been served within the last second. */
+    /** Returns whether the pool's clients have been served within the last second. */
     boolean served() {
         Duration second = Duration.ofSeconds(1);
         LoadReport report = pooled.report(System.nanoTime() - second.toNanos());
         return report.writeGap().compareTo(second) < 0;
     }
 
-    /** What the inserting clients of the pool noticed since a moment of the monotonic clock. */
+    /**
+     * Returns the statistics of the clients that insert through the pool, since the given {@code
+     * System.nanoTime()}.
+     */
     LoadReport pooled(long sinceNanos) {
         return pooled.report(sinceNanos);
     }
 
-    /** What the inserting clients without a pool noticed since a moment of the monotonic clock. */
+    /**
+     * Returns the statistics of the clients that insert directly, since the given {@code
+     * System.nanoTime()}.
+     */
     LoadReport direct(long sinceNanos) {
         return direct.report(sinceNanos);
     }
 
-    /** The ids of acknowledged inserts; after the end. */
+    /** Returns the ids of all acknowledged inserts. Call this after closing. */
     long[] acknowledgedIds() {
         return LongStream.concat(
                         LongStream.of(pooled.acknowledgedIds()),
@@ -124,7 +136,7 @@ final class Load implements AutoCloseable {
                 .toArray();
     }
 
-    /** Ends them all. */
+    /** Stops all clients. */
     @Override
     public void close() {
         pooled.close();

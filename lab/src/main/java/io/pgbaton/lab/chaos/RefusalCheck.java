@@ -10,11 +10,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Whether refusals were true. Only nodes that a fault took away may be told to be away; and what
- * nobody did (a hold, a switchover, another mode) can be no reason. A pure function.
+ * Checks that the reasons in a round's failover refusals were true. Only nodes affected by a fault
+ * may be reported as unreachable. A reason that requires an operator's action (a hold, a
+ * switchover, another failover mode) is always false in a chaos run. A pure function.
  */
 final class RefusalCheck {
-    /** Reasons that speak of nodes; the rest would need somebody who asked for it. */
+    /** The refusal reasons that concern nodes. All others would require an operator's action. */
     private static final Set<String> OF_NODES =
             Set.of("too-few-reachable", "too-few-revoked", "no-candidate", "candidate-lost");
 
@@ -25,8 +26,10 @@ final class RefusalCheck {
     private RefusalCheck() {}
 
     /**
-     * @param refusals what was refused in a round
-     * @param broken the nodes that the round's faults took away from somebody
+     * Returns a violation for each false reason.
+     *
+     * @param refusals the refusals during a round
+     * @param broken the nodes that the round's faults made unavailable to some other host
      */
     static List<Violation> check(Collection<Refusal> refusals, Set<String> broken) {
         List<Violation> found = new ArrayList<>();

@@ -35,8 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One round: clients work, faults strike and are undone, the cluster heals, the judge judges. It
- * begins from a whole cluster. Used once.
+ * One round of a chaos run: starts the clients, injects and removes the faults, waits for the
+ * cluster to recover, and verifies the history. Requires a healthy cluster. Single use.
  */
 final class Round {
     private static final Duration SERVICE = Duration.ofSeconds(30);
@@ -52,8 +52,10 @@ final class Round {
     private final List<Violation> violations = new ArrayList<>();
 
     /**
-     * @param number counts from 1; no two rounds on a lab have the same
-     * @param pendingStarts the lab's, the same for all of its rounds
+     * Creates a round.
+     *
+     * @param number the round number, starting at 1 and unique within a lab
+     * @param pendingStarts the services still starting, shared by all rounds of the lab
      */
     Round(
             Lab lab,
@@ -72,9 +74,9 @@ final class Round {
     }
 
     /**
-     * Runs it.
+     * Runs the round.
      *
-     * @throws LabFailure when clients cannot begin, or a fault cannot be made
+     * @throws LabFailure if the clients cannot start or a fault cannot be injected
      */
     RoundResult run() {
         pendingStarts.await(planned);
@@ -133,7 +135,7 @@ final class Round {
         return etcd.get(Key.decider(LabClusterFile.CLUSTER)).map(Member::id).orElseThrow();
     }
 
-    /** Waits until the cluster is whole and all clients are served. */
+    /** Waits until the cluster is fully healthy and all clients are served. */
     private Optional<Duration> heal(Load load, History history) {
         long begin = System.nanoTime();
         try {
@@ -154,7 +156,9 @@ final class Round {
         }
     }
 
-    /** Reads back what the primary has, and compares it with what the clients were told. */
+    /**
+     * Reads the data on the primary, and compares it with the responses that the clients received.
+     */
     private Optional<HistoryJudgement> judge(History history, Load load, Topology topology) {
         try (Connection primary = lab.node(topology.primary()).connect(Role.APP, "orders")) {
             Map<Integer, List<Long>> finals =

@@ -11,19 +11,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of one round.
+ * The result of one chaos round.
  *
- * @param number counts from 1
- * @param struck the faults, with what they hit
- * @param outcome how the cluster took it
- * @param refusals the labels of what was refused meanwhile
- * @param moved who was primary before and after, where that is not the same
+ * @param number the round number, starting at 1
+ * @param struck the injected faults and their targets
+ * @param outcome how the cluster handled the faults
+ * @param refusals the reason codes of the refusals during the round
+ * @param moved the old and new primary, if the primary changed
  * @param gap the longest time without an acknowledged insert through the pool
- * @param directGap the same of clients that are connected directly
- * @param healing from the undoing of the last fault until the cluster was whole; empty if never
- * @param judgement of the appends and reads; empty if there was nobody to ask in the end
- * @param violations all of them
- * @param folder where the history is
+ * @param directGap the same for clients that connect directly
+ * @param healing the time from the removal of the last fault until the cluster was healthy, or
+ *     empty if it did not recover
+ * @param judgement the verification result of the appends and reads, or empty if the primary could
+ *     not be read
+ * @param violations all violations in this round
+ * @param folder the directory that contains the round's history
  */
 public record RoundResult(
         int number,
@@ -38,18 +40,20 @@ public record RoundResult(
         List<Violation> violations,
         Path folder) {
 
-    /** A fault with what it hit. */
+    /** An injected fault and its target. */
     public record Struck(PlannedFault planned, String target) {}
 
-    /** How a cluster took it. */
+    /** How the cluster handled a round's faults. */
     public enum Outcome {
-        /** Clients were served while the fault was there: by a failover, or it did not hurt. */
+        /**
+         * Clients were served during the fault, after a failover or because it did not affect them.
+         */
         RECOVERED,
-        /** Clients waited until it was undone, and nobody had refused anything. */
+        /** Clients waited until the fault was removed, and no failover was refused. */
         WAITED,
-        /** A promotion was refused, and clients waited until the fault was undone. */
+        /** A promotion was refused, and clients waited until the fault was removed. */
         REFUSED,
-        /** All was mended, and the cluster was not whole in time. */
+        /** All faults were removed, but the cluster did not become healthy in time. */
         STUCK
     }
 
@@ -59,21 +63,21 @@ public record RoundResult(
         violations = List.copyOf(violations);
     }
 
-    /** The kinds of its faults, for people. */
+    /** Returns the kinds of this round's faults, for display. */
     public String kinds() {
         List<String> kinds = new ArrayList<>();
         struck.forEach(one -> kinds.add(one.planned().kind().label()));
         return String.join(" + ", kinds);
     }
 
-    /** How many acknowledged writes were lost. */
+    /** Returns the number of acknowledged writes that were lost. */
     public long lost() {
         return violations.stream()
                 .filter(v -> v.kind() == Kind.LOST_WRITE || v.kind() == Kind.LOST_INSERT)
                 .count();
     }
 
-    /** Whether nothing is wrong. */
+    /** Returns whether the round had no violations. */
     public boolean clean() {
         return violations.isEmpty();
     }

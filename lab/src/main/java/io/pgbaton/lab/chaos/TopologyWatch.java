@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Looks at the topology and the refusal in etcd all the time, on a thread of its own. */
+/** Polls the topology and the current refusal in etcd on a background thread. */
 final class TopologyWatch implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
@@ -26,8 +26,10 @@ final class TopologyWatch implements AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * @param before the topology at the begin
-     * @param notes hears what changes
+     * Starts polling.
+     *
+     * @param before the topology at the start
+     * @param notes receives a message for each change
      */
     TopologyWatch(EtcdJsonClient etcd, Topology before, Consumer<String> notes) {
         this.etcd = etcd;
@@ -37,12 +39,15 @@ final class TopologyWatch implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("cluster-watch").start(this::look);
     }
 
-    /** The newest topology that was seen. */
+    /** Returns the latest topology that was read. */
     Topology topology() {
         return topology;
     }
 
-    /** Every refusal since the begin, each reason and place once, the oldest first. */
+    /**
+     * Returns all refusals since the start, oldest first, once for each combination of epoch,
+     * reason and nodes.
+     */
     List<Refusal> refusals() {
         synchronized (refusals) {
             return List.copyOf(refusals.values());

@@ -1,5 +1,6 @@
 /**
- * Breaks a lab at random, but by a seed, while clients work in it, and judges what they were told.
+ * Chaos testing: injects random but reproducible faults into a lab under client load, and verifies
+ * the responses that the clients received.
  */
 @NullMarked
 package io.pgbaton.lab.chaos;

@@ -21,9 +21,9 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads pgbaton's keys through etcd's JSON gateway, past pgbaton's own store, so that what it says
- * can be checked; and writes those that people write. Linearizable, through the first member that
- * answers.
+ * Reads pgbaton's keys through etcd's JSON gateway, bypassing pgbaton's own etcd client so that its
+ * reports can be verified. Also writes the keys that operators' commands write. Requests are
+ * linearizable, and go to the first member that responds.
  */
 public final class EtcdJsonClient {
     private static final int PATIENCE_MS = 1000;
@@ -37,7 +37,9 @@ public final class EtcdJsonClient {
     }
 
     /**
-     * @param endpoints of one of the lab's etcds, separated by commas
+     * Creates a client for one of the lab's etcd clusters.
+     *
+     * @param endpoints the comma-separated URLs of its members
      */
     public EtcdJsonClient(Lab lab, String endpoints) {
         this.endpoints = List.of(endpoints.split(","));
@@ -47,7 +49,7 @@ public final class EtcdJsonClient {
                         : null;
     }
 
-    /** The value of a key; empty when it is absent or no member answers. */
+    /** Returns the value of a key, or empty if it is absent or no member responds. */
     public <T> Optional<T> get(Key<T> key) {
         for (String endpoint : endpoints) {
             try {
@@ -63,16 +65,16 @@ public final class EtcdJsonClient {
                                 Json.read(
                                         decode(values.get(0).path("value").asText()), key.type()));
             } catch (IOException e) {
-                // The next member may answer.
+                // Try the next member.
             }
         }
         return Optional.empty();
     }
 
     /**
-     * The values of all keys below a prefix that ends with a slash.
+     * Returns the values of all keys under a prefix that ends with a slash.
      *
-     * @throws LabFailure when no member answers
+     * @throws LabFailure if no member responds
      */
     public <T> List<T> below(String prefix, Class<T> type) {
         // '0' follows '/'.
@@ -87,16 +89,16 @@ public final class EtcdJsonClient {
                 }
                 return values;
             } catch (IOException e) {
-                // The next member may answer.
+                // Try the next member.
             }
         }
         throw new LabFailure("no etcd member tells of " + prefix, "Does a majority run?");
     }
 
     /**
-     * Writes a key, whatever stands there.
+     * Writes a key unconditionally.
      *
-     * @throws LabFailure when no member takes it
+     * @throws LabFailure if no member accepts the write
      */
     public <T> void put(Key<T> key, T value) {
         ObjectNode body =
@@ -108,7 +110,7 @@ public final class EtcdJsonClient {
                 call(endpoint, "put", body);
                 return;
             } catch (IOException e) {
-                // The next member may take it; the same value twice is the same.
+                // Try the next member; writing the same value twice is harmless.
             }
         }
         throw new LabFailure("no etcd member takes " + key.path(), "Does a majority run?");

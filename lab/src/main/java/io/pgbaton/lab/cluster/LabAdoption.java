@@ -15,14 +15,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Hands the lab's cluster to pgbaton, with the command that a person would use. */
+/**
+ * Puts the lab's cluster under pgbaton's management by running {@code pgbaton apply}, as a user
+ * would.
+ */
 public final class LabAdoption {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private LabAdoption() {}
 
     /**
-     * Applies the cluster file and waits until epoch 1 is sealed and the pool leads to its primary.
+     * Applies the cluster file, and waits until epoch 1 is sealed and the pool routes to its
+     * primary.
      *
      * @param blockAfter see {@link LabClusterFile#write}
      */
@@ -41,8 +45,8 @@ public final class LabAdoption {
     }
 
     /**
-     * Applies the file of a cluster beside the lab's own, which has no pool, and waits until epoch
-     * 1 is sealed.
+     * Applies the file of an additional cluster, which has no pool, and waits until epoch 1 is
+     * sealed.
      */
     static void adopt(Lab lab, SmallCluster cluster) {
         apply(lab, new EtcdJsonClient(lab), cluster.name(), LabClusterFile.write(lab, cluster));
@@ -57,9 +61,9 @@ public final class LabAdoption {
     }
 
     /**
-     * Applies the cluster file anew, changed, to a cluster that was taken over.
+     * Applies a modified cluster file to a cluster that is already adopted.
      *
-     * @param change of the text that {@link #adopt} has applied with {@code 0s}
+     * @param change transforms the text that {@link #adopt} applies with {@code 0s}
      */
     public static void reapply(Lab lab, UnaryOperator<String> change) {
         Path file = LabClusterFile.write(lab, "0s");
@@ -71,7 +75,10 @@ public final class LabAdoption {
         cli(lab, "apply", "-f", file.toString());
     }
 
-    /** A refusal on a busy machine may be a time-out; the coordinators try again by themselves. */
+    /**
+     * Waits for adoption after {@code apply} has failed. On a busy machine the cause may be a
+     * timeout, and the coordinators retry automatically.
+     */
     private static void awaitSecondThoughts(
             EtcdJsonClient etcd, String cluster, LabFailure refused) {
         try {
@@ -85,14 +92,17 @@ public final class LabAdoption {
     }
 
     /**
-     * Runs the pgbaton command against the lab. It goes before the lab's own JVMs: beside many that
-     * start, it would miss its time-outs.
+     * Runs the pgbaton command against the lab. It runs at a higher priority than the lab's JVMs,
+     * because it would time out while many of them are starting.
      */
     public static String cli(Lab lab, String... arguments) {
         return cli(lab, Map.of(), arguments);
     }
 
-    /** Runs the pgbaton command against the lab, with variables for the programs that it starts. */
+    /**
+     * Runs the pgbaton command against the lab, with environment variables for the programs that it
+     * starts.
+     */
     public static String cli(Lab lab, Map<String, String> environment, String... arguments) {
         List<String> command = new ArrayList<>(List.of("nice", "-n", "-10", "env"));
         environment.forEach((name, value) -> command.add(name + "=" + value));

@@ -10,7 +10,7 @@ import io.pgbaton.lab.server.Secrets.Role;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The file that declares the lab's cluster to pgbaton. */
+/** Generates the cluster file for the lab's cluster. */
 public final class LabClusterFile {
     /** The cluster's name. */
     public static final String CLUSTER = "orders";
@@ -21,9 +21,9 @@ public final class LabClusterFile {
     private LabClusterFile() {}
 
     /**
-     * Writes the file into the run's folder.
+     * Writes the cluster file to the run directory.
      *
-     * @param blockAfter how long no second automatic failover follows one, as in {@code 15m}
+     * @param blockAfter the minimum time between two automatic failovers, such as {@code 15m}
      */
     public static Path write(Lab lab, String blockAfter) {
         Path file = lab.run().folder().resolve("cluster.yaml");
@@ -31,7 +31,7 @@ public final class LabClusterFile {
         return file;
     }
 
-    /** Writes the file of a cluster beside the lab's own, which has nothing but its nodes. */
+    /** Writes the file of an additional cluster, which has only nodes and no pools. */
     static Path write(Lab lab, SmallCluster cluster) {
         Path file = lab.run().folder().resolve(cluster.name() + ".yaml");
         RunFolder.writeAtomically(
@@ -39,7 +39,10 @@ public final class LabClusterFile {
         return file;
     }
 
-    /** How many standbys must acknowledge: with three nodes one, with four two. */
+    /**
+     * Returns the number of standbys that must acknowledge a commit: one with three nodes, two with
+     * four.
+     */
     public static int synchronousStandbys(Lab lab) {
         return synchronousStandbys(lab.nodes());
     }
@@ -80,9 +83,10 @@ public final class LabClusterFile {
     }
 
     /**
-     * The file of a cluster whose nodes pgbaton looks after.
+     * Returns the text of a cluster file for the streaming engine, in which pgbaton manages the
+     * nodes.
      *
-     * @param more the sections that not every cluster has
+     * @param more the optional sections to append
      */
     static String streaming(
             RunFolder run,

@@ -17,7 +17,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Follows pgbaton's topics from now on; hears each event on a thread of its own. */
+/**
+ * Consumes new events from pgbaton's Kafka topics, and passes them to a listener on a background
+ * thread.
+ */
 public final class LabEvents implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(20);
 
@@ -29,7 +32,10 @@ public final class LabEvents implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("event-feed").start(() -> poll(listener));
     }
 
-    /** Starts at the end of these topics; what happens after this call returns is heard. */
+    /**
+     * Starts consuming at the end of the given topics. Every event published after this call
+     * returns is delivered.
+     */
     public static LabEvents follow(Lab lab, Set<Topic> topics, Consumer<Envelope> listener) {
         Map<String, Object> settings = new HashMap<>(lab.clientAccess().kafka());
         settings.putAll(
@@ -68,7 +74,7 @@ public final class LabEvents implements AutoCloseable {
                 }
             }
         } catch (WakeupException e) {
-            // Closed.
+            // The consumer was closed.
         }
     }
 

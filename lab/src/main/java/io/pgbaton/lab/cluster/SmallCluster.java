@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster beside the lab's own, for pgbaton to look after as well: three PostgreSQL nodes, each
- * on a host of its own, which have next to nothing to do.
+ * An additional, nearly idle cluster that pgbaton manages alongside the lab's main one. It has
+ * three PostgreSQL nodes, each on its own host.
  */
 public record SmallCluster(String name, List<PostgresServer> nodes) {
     private static final int NODES = 3;
@@ -20,10 +20,10 @@ public record SmallCluster(String name, List<PostgresServer> nodes) {
     }
 
     /**
-     * Says what it consists of; its nodes are at 127.0.NUMBER.11 to 13.
+     * Defines a cluster whose nodes are at 127.0.NUMBER.11 to 13.
      *
-     * @param number from 2: the lab's own is the first
-     * @param run of the lab
+     * @param number the cluster's number, from 2; the main cluster is number 1
+     * @param run the lab's run directory
      */
     public static SmallCluster of(int number, RunFolder run) {
         String name = "cluster-" + number;
@@ -44,7 +44,7 @@ public record SmallCluster(String name, List<PostgresServer> nodes) {
         return new SmallCluster(name, nodes);
     }
 
-    /** Starts its nodes, and hands it to pgbaton. */
+    /** Starts the nodes, and puts the cluster under pgbaton's management. */
     public void start(Lab lab) {
         lab.startFurther(nodes);
         LabAdoption.adopt(lab, this);

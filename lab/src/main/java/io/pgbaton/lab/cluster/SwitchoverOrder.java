@@ -13,8 +13,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for switchovers as the pgbaton command does, but without the start of a process, which would
- * take the CPU that is measured.
+ * Requests switchovers by writing to etcd as the pgbaton command does. Starting the command itself
+ * would use CPU and distort the measurement.
  */
 public final class SwitchoverOrder {
     private static final Duration AGAIN = Duration.ofSeconds(1);
@@ -22,15 +22,15 @@ public final class SwitchoverOrder {
 
     private SwitchoverOrder() {}
 
-    /** Asks for one, away from the primary; returns at once. */
+    /** Requests a switchover from the given primary, without waiting for it. */
     public static void give(Lab lab, String primary) {
         give(lab, primary, null);
     }
 
     /**
-     * Asks for one, to a certain node; returns at once.
+     * Requests a switchover to a given node, without waiting for it.
      *
-     * @param to null: the decider picks
+     * @param to the target node, or null to let the decider choose
      */
     public static void give(Lab lab, String primary, @Nullable String to) {
         new EtcdJsonClient(lab)
@@ -46,8 +46,9 @@ public final class SwitchoverOrder {
     }
 
     /**
-     * Asks until one is done. Its checks refuse it while a busy machine hides the primary from a
-     * vantage, and it is taken back where a step is late; neither costs a client anything.
+     * Requests switchovers until one succeeds. On a busy machine the pre-flight checks may fail
+     * because a vantage cannot see the primary, or the switchover may be rolled back because a step
+     * is late. Neither harms clients.
      */
     public static void carryOut(Lab lab, String primary) {
         Set<String> answers = new TreeSet<>();
@@ -70,14 +71,14 @@ public final class SwitchoverOrder {
                         answer.state(), answer.reason(), report == null ? "" : report.objections());
     }
 
-    /** Waits until the newest one is over. */
+    /** Waits until the latest switchover request has finished. */
     public static SwitchoverRequest awaitEnd(Lab lab) {
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
         Await.until("the switchover to end", PATIENCE, () -> ended(etcd));
         return etcd.get(Key.switchover(LabClusterFile.CLUSTER)).orElseThrow();
     }
 
-    /** Whether the newest one is over. */
+    /** Returns whether the latest switchover request has finished. */
     public static boolean ended(EtcdJsonClient etcd) {
         return etcd.get(Key.switchover(LabClusterFile.CLUSTER))
                 .filter(request -> request.state().over())

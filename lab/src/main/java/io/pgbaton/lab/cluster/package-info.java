@@ -1,4 +1,4 @@
-/** The lab's cluster as pgbaton is told of it, and as pgbaton tells of it. */
+/** Declares the lab's cluster to pgbaton, and reads pgbaton's state and events for it. */
 @NullMarked
 package io.pgbaton.lab.cluster;
 

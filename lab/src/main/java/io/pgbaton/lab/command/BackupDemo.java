@@ -20,13 +20,16 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * {@code demo --backup}: a backup by schedule, a failover, a drill, and a restore to the moment
- * between two commits, of which the first was the dead primary's last. Then a table is dropped
- * while clients write, and the cluster itself goes back to the moment before.
+ * Runs {@code demo --backup}: a scheduled backup, a failover, a drill, and a restore to a time
+ * between the failed primary's last commit and the next one. Then drops a table while clients
+ * write, and restores the cluster in place to just before the drop.
  */
 final class BackupDemo {
 
-    /** A schedule has minutes; the apply of a changed file takes some seconds. */
+    /**
+     * The minimum lead time for the scheduled backup. Schedules have a resolution of one minute,
+     * and applying the changed file takes a few seconds.
+     */
     private static final Duration NOTICE = Duration.ofSeconds(10);
 
     private static final Duration PATIENCE = Duration.ofMinutes(4);
@@ -39,7 +42,7 @@ final class BackupDemo {
         this.orders = new RestoredOrders(lab);
     }
 
-    /** A lab that archives, with a scheduler and one pool. */
+    /** Starts a lab with WAL archiving, a backup-scheduler and one pool. */
     static Lab start(LabOptions options) {
         if (!options.plain() || options.nodes() < 3 || options.nodes() > 4) {
             throw new LabFailure(
@@ -60,7 +63,7 @@ final class BackupDemo {
                 .start();
     }
 
-    /** Runs the demo; whether all came as it should. */
+    /** Runs the demo, and returns whether all results were as expected. */
     static boolean tell(Lab lab) {
         return new BackupDemo(lab).told();
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code bench}: measures, again and again, what the demo shows once. */
+/** The {@code bench} command, which repeats a failover or switchover and measures it. */
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
@@ -118,7 +118,7 @@ public final class BenchCommand {
         }
     }
 
-    /** One failover, as {@code bench failover} measures it. */
+    /** Runs one failover, as {@code bench failover} measures it. */
     static DrillOutcome failOverFromHealth(Lab lab) {
         awaitCalm(lab);
         DrillOutcome outcome = drill(lab, BenchFailure.KILLED, false);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The figures of a benchmark's runs, each by its name, as table and file show them. */
+/** The measurements of a benchmark run, with the names used in the table and the JSON file. */
 enum BenchFigures {
     DETECT("detectMs", outcome -> outcome.figures().detect()),
     REVOKE("revokeMs", outcome -> outcome.figures().revoke()),
@@ -25,7 +25,7 @@ enum BenchFigures {
         this.figure = figure;
     }
 
-    /** Its name in the file. */
+    /** Returns the name used in the table and the JSON file. */
     String key() {
         return key;
     }
@@ -34,7 +34,10 @@ enum BenchFigures {
         return figure.apply(outcome);
     }
 
-    /** Minimum, median and maximum; empty when no run has the figure. */
+    /**
+     * Returns the minimum, median and maximum over all runs, or empty if no run has this
+     * measurement.
+     */
     Optional<Spread> over(List<DrillOutcome> outcomes) {
         List<Double> values =
                 outcomes.stream().map(this::of).flatMap(Optional::stream).sorted().toList();
@@ -49,7 +52,7 @@ enum BenchFigures {
         return Optional.of(new Spread(values.getFirst(), median, values.getLast()));
     }
 
-    /** Where the values lie. */
+    /** The minimum, median and maximum of a measurement. */
     record Spread(double min, double median, double max) {}
 
     private static double millis(Duration duration) {

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** A benchmark's figures for a program. */
+/** Formats a benchmark's results as JSON. */
 final class BenchJson {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -58,7 +58,9 @@ final class BenchJson {
         return text(root);
     }
 
-    /** What every benchmark's file begins with: the failure, the services and the machine. */
+    /**
+     * Returns the fields common to all benchmark files: the failure, the services and the machine.
+     */
     static ObjectNode root(LabPlan plan, BenchFailure failure, String services) {
         ObjectNode root =
                 JSON.createObjectNode().put("failure", failure.key()).put("services", services);
@@ -81,7 +83,7 @@ final class BenchJson {
         }
     }
 
-    /** Tells of one run. */
+    /** Adds the results of one run to its JSON object. */
     static void run(ObjectNode run, DrillOutcome outcome) {
         for (BenchFigures figure : BenchFigures.values()) {
             Optional<Double> value = figure.of(outcome);

@@ -102,7 +102,7 @@ final class BenchOptions {
                 failure, BenchSetup.services(lab), dnsDown, pgbench, silence, walReceiverTimeout);
     }
 
-    /** Where the figures go. */
+    /** Returns the {@code --json} option. */
     JsonFile json() {
         return json;
     }

@@ -9,7 +9,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A benchmark's figures for a person: one line a run, then minimum, median and maximum. */
+/**
+ * Formats a benchmark's results as a table: one line for each run, then the minimum, median and
+ * maximum.
+ */
 final class BenchTable {
 
     private BenchTable() {}

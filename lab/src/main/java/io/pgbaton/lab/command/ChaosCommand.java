@@ -18,7 +18,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code chaos}: breaks the lab at random, by a seed, and judges what clients were told. */
+/**
+ * The {@code chaos} command, which injects random but reproducible faults into the lab and verifies
+ * the responses that clients received.
+ */
 @Command(
         name = "chaos",
         mixinStandardHelpOptions = true,
@@ -102,7 +105,10 @@ public final class ChaosCommand implements Callable<Integer> {
                         : "; %d of %d faults were not injected".formatted(skipped, plan.size()));
     }
 
-    /** Ctrl-C, or SIGTERM: the lab is taken down at the same time, by its own hook. */
+    /**
+     * Reports the results so far on Ctrl-C or SIGTERM. The lab's own shutdown hook stops the lab at
+     * the same time.
+     */
     private static void interrupted(ChaosRun run, ChaosReporter reporter) {
         run.stop();
         if (!reporter.finished()) {

@@ -10,7 +10,7 @@ import io.pgbaton.lab.chaos.history.Violation;
 import io.pgbaton.lab.host.RunFolder;
 import java.util.Locale;
 
-/** The results of a chaos run for a program. */
+/** Formats the results of a chaos run as JSON. */
 final class ChaosJson {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -5,18 +5,18 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * How far a chaos run is, and when it may be done: the rounds that are left take as long as those
- * that are over, a new lab in place of a stuck one included.
+ * Reports the progress of a chaos run. The remaining time is estimated from the average of the
+ * completed rounds, including any time spent replacing a stuck lab.
  *
- * @param plan all of it
+ * @param plan the complete fault plan
  */
 record ChaosProgress(FaultPlan plan) {
 
     /**
-     * A line for a person.
+     * Returns a progress line for display.
      *
-     * @param rounds how many are over; 1 or more
-     * @param elapsed since the first round began
+     * @param rounds the number of completed rounds, at least 1
+     * @param elapsed the time since the first round began
      */
     String after(int rounds, Duration elapsed) {
         int faults = plan.rounds().subList(0, rounds).stream().mapToInt(r -> r.size()).sum();

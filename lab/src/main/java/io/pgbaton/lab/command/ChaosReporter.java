@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a person each round of a chaos run, with how long the rest may take, and in the end all of
- * it; leaves the results so far where a program finds them, after each round.
+ * Prints the result of each chaos round with the estimated remaining time, and a summary at the
+ * end. Also updates the JSON results file after each round.
  */
 final class ChaosReporter implements ChaosListener {
     private final ChaosProgress progress;
@@ -28,14 +28,18 @@ final class ChaosReporter implements ChaosListener {
     private final AtomicBoolean finished = new AtomicBoolean();
 
     /**
-     * @param json the file for the program; null: none
+     * Creates a reporter.
+     *
+     * @param json the results file, or null to write none
      */
     ChaosReporter(FaultPlan plan, @Nullable Path json) {
         this.progress = new ChaosProgress(plan);
         this.json = json;
     }
 
-    /** A lab is up. How long the first one took says nothing of how long rounds take. */
+    /**
+     * Reports that a lab is ready. The first lab's startup time is excluded from the time estimate.
+     */
     void begins() {
         if (!begun) {
             begun = true;
@@ -71,7 +75,7 @@ final class ChaosReporter implements ChaosListener {
                         .formatted(fault.round(), fault.kind().label(), fault.reason()));
     }
 
-    /** Shows what came of it: once, whichever thread is the first. */
+    /** Prints the summary. Only the first call, from any thread, has an effect. */
     void finish(ChaosReport report) {
         if (finished.getAndSet(true)) {
             return;
@@ -81,7 +85,7 @@ final class ChaosReporter implements ChaosListener {
         report.atEnd().forEach(violation -> Screen.say("besides: " + violation));
     }
 
-    /** Whether all was shown. */
+    /** Returns whether {@link #finish} has been called. */
     boolean finished() {
         return finished.get();
     }

@@ -10,13 +10,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The results of a chaos run for a person: a line a round, then one for each kind of fault. */
+/**
+ * Formats the results of a chaos run as text: the lines for each round, and a summary by kind of
+ * fault.
+ */
 final class ChaosTable {
     private static final String PAIRS = "two at a time";
 
     private ChaosTable() {}
 
-    /** One round. */
+    /** Returns the lines for one round. */
     static List<String> line(RoundResult round) {
         List<String> lines = new ArrayList<>();
         lines.add(
@@ -43,7 +46,7 @@ final class ChaosTable {
         return lines;
     }
 
-    /** All rounds, by kind. */
+    /** Returns the summary of all rounds, by kind of fault. */
     static List<String> of(ChaosReport report) {
         Map<String, List<RoundResult>> byKind = new TreeMap<>();
         for (RoundResult round : report.rounds()) {

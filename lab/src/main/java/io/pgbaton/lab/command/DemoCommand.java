@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code demo}: kills the primary's host under load and tells what happens. */
+/** The {@code demo} command, which kills the primary's host under load and shows the failover. */
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints what happens as it does. Events of several services come out of order by a few
- * milliseconds, so each waits a moment for those that happened before it.
+ * Prints events as they occur. Events from different services arrive a few milliseconds out of
+ * order, so they are buffered briefly and sorted.
  */
 final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
     private static final Duration MOMENT = Duration.ofMillis(150);
@@ -35,12 +35,12 @@ final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
         this.result = result;
     }
 
-    /** For a drill that kills the primary's host. */
+    /** Returns a printer for a drill that kills the primary's host. */
     static EventPrinter ofFailover() {
         return new EventPrinter("killing its whole host", "is dead");
     }
 
-    /** For a drill that requests a switchover. */
+    /** Returns a printer for a drill that requests a switchover. */
     static EventPrinter ofSwitchover() {
         return new EventPrinter("requesting a switchover", "is asked to hand over");
     }
@@ -83,7 +83,10 @@ final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
         } while (!last);
     }
 
-    /** Returns whether all is told. */
+    /**
+     * Prints the events that have been buffered long enough, and returns whether the printer is
+     * finished.
+     */
     private synchronized boolean tellWhatIsOld() {
         Instant kill = killed;
         if (kill == null) {
@@ -102,7 +105,10 @@ final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
         return done;
     }
 
-    /** As the page tells it, and the steps, too: here it is told where the time goes. */
+    /**
+     * Returns an event's text as on the web page. Recovery steps are also included, to show where
+     * the time is spent.
+     */
     private static Optional<String> text(Event event) {
         return event instanceof RecoveryAdvanced step
                 ? Optional.of(EventLine.what(step))

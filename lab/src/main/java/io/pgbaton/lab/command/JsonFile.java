@@ -8,22 +8,26 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where a command writes its results for other programs; a mixin of those that take long. */
+/**
+ * The {@code --json} option of long-running commands, which names a file for machine-readable
+ * results.
+ */
 final class JsonFile {
 
     @Option(names = "--json", paramLabel = "FILE", description = "Writes the results there.")
     private @Nullable Path file;
 
     /**
-     * To be called first: whoever waited for the results must not lose them to a mistyped name.
+     * Checks that the file can be written. Call this first, so that a mistyped path does not lose
+     * the results of a long run.
      *
-     * @throws LabFailure when it cannot be written there
+     * @throws LabFailure if the file cannot be written
      */
     void check() {
         check(file);
     }
 
-    /** Refuses a file that another command names, if it cannot be written; null: none. */
+    /** Checks that the given results file can be written. Does nothing if the path is null. */
     static void check(@Nullable Path path) {
         if (path == null) {
             return;
@@ -43,7 +47,7 @@ final class JsonFile {
         }
     }
 
-    /** Writes the text, if a file was asked for; whole or not at all. */
+    /** Writes the file atomically, if the option was given. */
     void write(Supplier<String> text) {
         Path path = file;
         if (path != null) {

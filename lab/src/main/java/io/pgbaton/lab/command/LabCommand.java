@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code lab up|down|status|kill|...}: the servers and services, to look around in. */
+/** The {@code lab up|down|status|kill|...} commands, which manage a lab for interactive use. */
 @Command(
         name = "lab",
         mixinStandardHelpOptions = true,

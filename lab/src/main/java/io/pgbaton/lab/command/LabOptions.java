@@ -11,7 +11,7 @@ import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.PostgresPrograms;
 import picocli.CommandLine.Option;
 
-/** What the commands that start a lab have in common. */
+/** The options shared by the commands that start a lab. */
 final class LabOptions {
     @Option(names = "--nodes", paramLabel = "3|4", description = "PostgreSQL nodes (default: 3).")
     private int nodes = 3;
@@ -41,9 +41,9 @@ final class LabOptions {
     private int postgres = PostgresPrograms.USUAL;
 
     /**
-     * Has a lab run the version that was asked for.
+     * Configures a lab for the requested PostgreSQL version.
      *
-     * @throws LabFailure when there is no such one
+     * @throws LabFailure if that version is not supported
      */
     LabBuilder versioned(LabBuilder builder) {
         return switch (postgres) {
@@ -56,35 +56,38 @@ final class LabOptions {
         };
     }
 
-    /** Whether its nodes run the next major version. */
+    /** Returns whether the nodes run the next major version. */
     boolean newest() {
         return postgres == PostgresPrograms.NEXT;
     }
 
-    /** How many PostgreSQL nodes it has. */
+    /** Returns the number of PostgreSQL nodes. */
     int nodes() {
         return nodes;
     }
 
-    /** Whether everything runs, each server on a host of its own, all in one room. */
+    /**
+     * Returns whether the default layout is used: all services, each server on its own host, and no
+     * regions.
+     */
     private boolean whole() {
         return !colocated && !withoutServices && roundTrip == 0;
     }
 
-    /** Whether it is whole, and etcd lets everybody in. */
+    /** Returns whether the default layout is used, without TLS. */
     boolean plain() {
         return whole() && !tls;
     }
 
-    /** Whether every host has a certificate. */
+    /** Returns whether {@code --tls} was given. */
     boolean tls() {
         return tls;
     }
 
     /**
-     * For commands that need everything, each server on a host of its own.
+     * Requires the default layout: all services, each server on its own host, and no regions.
      *
-     * @throws LabFailure when something else was asked for
+     * @throws LabFailure if the options request another layout
      */
     void requireWhole(String command) {
         if (!whole()) {
@@ -95,9 +98,9 @@ final class LabOptions {
     }
 
     /**
-     * For commands that show what pgbaton does.
+     * Requires pgbaton's services, for commands that demonstrate or measure them.
      *
-     * @throws LabFailure when its services were not asked for
+     * @throws LabFailure if {@code --no-services} was given
      */
     void requireServices() {
         if (withoutServices) {
@@ -107,9 +110,9 @@ final class LabOptions {
     }
 
     /**
-     * For what loses one of them.
+     * Requires regions, for commands that simulate the loss of one.
      *
-     * @throws LabFailure when regions were not asked for
+     * @throws LabFailure if {@code --regions} was not given
      */
     void requireRegions() {
         if (roundTrip == 0) {
@@ -119,9 +122,9 @@ final class LabOptions {
     }
 
     /**
-     * Starts the lab that was asked for, to look around in, telling what becomes ready.
+     * Starts the requested lab for interactive use, printing each server as it becomes ready.
      *
-     * @throws LabFailure when there is no such lab
+     * @throws LabFailure if the options do not describe a valid lab
      */
     Lab start() {
         return start(1, false);
@@ -166,11 +169,11 @@ final class LabOptions {
     }
 
     /**
-     * Starts the lab that was asked for, to measure in, with JVMs that know their way. Once per
-     * build they record what they learn, which makes them slow: that lab moves its write role once
-     * and ends, and another one is started.
+     * Starts the requested lab for measurements, with JVMs that have AOT caches. The first lab
+     * after a build records the caches, which slows it down. Such a lab only performs one
+     * switchover, and is then replaced by a new one.
      *
-     * @param gateways how many; clients do without
+     * @param gateways the number of gateways, which clients do not need
      * @param names whether the servers are declared by host name
      */
     Lab startTrained(int gateways, boolean names) {
@@ -188,12 +191,12 @@ final class LabOptions {
         return start(gateways, names);
     }
 
-    /** Starts a lab to measure in, whose servers are declared by IP address. */
+    /** Starts a lab for measurements, with servers declared by IP address. */
     Lab startTrained(int gateways) {
         return startTrained(gateways, false);
     }
 
-    /** Hands the cluster to pgbaton, unless its services were not asked for. */
+    /** Puts the cluster under pgbaton's management, unless {@code --no-services} was given. */
     void adopt(Lab lab, String blockAfter) {
         if (!withoutServices) {
             long begin = System.nanoTime();

@@ -8,7 +8,7 @@ import io.pgbaton.lab.server.Secrets;
 import io.pgbaton.lab.server.Secrets.Role;
 import java.nio.file.Path;
 
-/** Tells how to look around in a lab that stays up. */
+/** Prints the commands and addresses for exploring a lab that is left running. */
 final class LabTour {
 
     private LabTour() {}

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads {@code 80ms}, or {@code 80}. */
+/** Parses a duration in milliseconds, written as {@code 80ms} or {@code 80}. */
 final class Milliseconds implements ITypeConverter<Integer> {
 
     private static final Pattern FORM = Pattern.compile("(\\d{1,4}) *(ms)?");

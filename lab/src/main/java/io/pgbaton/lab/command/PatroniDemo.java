@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * The classic chain: clients, PgBouncer, pgpool-II, and nodes that Patroni runs. The role is moved
- * while they write, then the primary's host is killed.
+ * Runs the demo on a common stack: clients, PgBouncer, pgpool-II, and nodes managed by Patroni.
+ * Performs a switchover while the clients write, then kills the primary's host.
  */
 final class PatroniDemo {
 
@@ -42,7 +42,7 @@ final class PatroniDemo {
         return lab;
     }
 
-    /** Runs the demo; whether both moves went well. */
+    /** Runs the demo, and returns whether both the switchover and the failover succeeded. */
     static boolean tell(Lab lab) throws InterruptedException {
         Screen.say("pgbaton apply -f cluster.yaml");
         LabAdoption.adopt(lab, "0s");

@@ -15,7 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code bench rest}: what it costs to look after one cluster, or many, while nothing happens. */
+/**
+ * The {@code bench rest} command, which measures the resources used to manage one or more idle
+ * clusters.
+ */
 @Command(
         name = "rest",
         mixinStandardHelpOptions = true,
@@ -65,7 +68,7 @@ final class RestCommand implements Callable<Integer> {
         }
     }
 
-    /** How many were asked for, the lab's own among them. */
+    /** Returns the requested number of clusters, including the lab's main one. */
     private int clusters() {
         int number = clusters.matches("\\d{1,3}") ? Integer.parseInt(clusters) : 0;
         if (number < 1 || number > MOST) {

@@ -3,13 +3,16 @@ package io.pgbaton.lab.command;
 import io.pgbaton.lab.rest.Cost;
 import java.util.function.ToDoubleFunction;
 
-/** What is told of a part's cost, each by its name, as table and file show them. */
+/** The resource measurements of a component, with the names used in the table and the JSON file. */
 enum RestFigures {
-    /** Processor time, in per cent of one core. */
+    /** CPU usage, in percent of one core. */
     CORE("corePercent", Cost::corePercent),
-    /** All its processes together; a page that several share counts in part for each. */
+    /**
+     * The proportional set size (PSS) of all the component's processes, in which shared pages are
+     * divided among their users.
+     */
     MEMORY("pssMiB", Cost::memory),
-    /** The most that one of its processes has ever had resident. */
+    /** The highest peak resident set size of any of the component's processes. */
     LARGEST("largestRssMiB", Cost::largest);
 
     private final String key;
@@ -20,7 +23,7 @@ enum RestFigures {
         this.figure = figure;
     }
 
-    /** Its name in table and file. */
+    /** Returns the name used in the table and the JSON file. */
     String key() {
         return key;
     }

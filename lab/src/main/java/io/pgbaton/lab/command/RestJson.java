@@ -6,7 +6,10 @@ import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.rest.Cost;
 import java.util.List;
 
-/** What a lab costs at rest, and the failovers that followed, for a program. */
+/**
+ * Formats the results of {@code bench rest} as JSON: the idle resource usage, and the failovers
+ * that followed.
+ */
 final class RestJson {
 
     private RestJson() {}

@@ -5,15 +5,23 @@ import io.pgbaton.lab.rest.Cost;
 import io.pgbaton.lab.rest.Rest;
 import java.util.List;
 
-/** What was measured with so many clusters: their rest, and the failover that ended it. */
+/**
+ * The results of {@code bench rest} for one number of clusters: the idle resource usage, and the
+ * failover that followed.
+ */
 record RestResult(Rest rest, DrillOutcome failover) {
 
-    /** Whether nothing happened in the rest, and the failover went well. */
+    /**
+     * Returns whether no primary changed during the idle measurement, and the failover succeeded.
+     */
     boolean good() {
         return rest.moved().isEmpty() && failover.good() && failover.moved();
     }
 
-    /** What each cluster costs that came between the first result and the last. */
+    /**
+     * Returns the resource usage of each additional cluster, from the difference between the first
+     * and last results.
+     */
     static List<Cost> eachFurther(List<RestResult> results) {
         return results.getLast().rest().eachFurther(results.getFirst().rest());
     }

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a lab costs at rest, for a person: one line for each part. */
+/** Formats idle resource usage as a table, with one line for each component. */
 final class RestTable {
 
     private RestTable() {}

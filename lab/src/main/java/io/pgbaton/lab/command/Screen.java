@@ -1,6 +1,6 @@
 package io.pgbaton.lab.command;
 
-/** What a person reads while something happens. Thread-safe. */
+/** Prints a command's progress messages to standard output. Thread-safe. */
 final class Screen {
 
     private Screen() {}
@@ -13,7 +13,7 @@ final class Screen {
         System.out.println("         " + text);
     }
 
-    /** Shows what another command printed. */
+    /** Prints the output of another command unchanged. */
     static void show(String output) {
         output.lines().forEach(System.out::println);
     }

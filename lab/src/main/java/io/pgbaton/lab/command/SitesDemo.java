@@ -13,8 +13,8 @@ import io.pgbaton.lab.sites.SitesCluster;
 import java.time.Duration;
 
 /**
- * {@code demo --sites}: while clients write, the write role moves to a second data centre and back.
- * Then the first is lost, the second is forced to serve, and the first returns.
+ * Runs {@code demo --sites}: switches over to a second data center and back while clients write.
+ * Then the first site is lost, the second is activated by a forced failover, and the first rejoins.
  */
 final class SitesDemo {
     private static final int ROUND_TRIP_MS = 20;
@@ -41,7 +41,10 @@ final class SitesDemo {
                 .start();
     }
 
-    /** Runs the demo; whether no planned move cost a statement or a write, and b kept its own. */
+    /**
+     * Runs the demo. Returns whether the planned switchovers failed no statement and lost no write,
+     * and site b kept all its writes after the disaster.
+     */
     static boolean tell(Lab lab) {
         return new SitesDemo(lab).told();
     }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The end of the demo's output. */
+/** Prints the summary of a failover or switchover at the end of a demo. */
 final class Summary {
 
     private Summary() {}

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * {@code demo --upgrade}: while clients write, the cluster gets servers of the next major version,
- * moves to them, back, and there again; then the old ones are removed.
+ * Runs {@code demo --upgrade}: while clients write, adds servers of the next major version,
+ * switches over to them, back, and over again, and then removes the old servers.
  */
 final class UpgradeDemo {
 
@@ -34,7 +34,7 @@ final class UpgradeDemo {
         this.lab = lab;
     }
 
-    /** Runs the demo; whether no statement failed, and no write was lost. */
+    /** Runs the demo, and returns whether no statement failed and no write was lost. */
     static boolean tell(Lab lab) {
         return new UpgradeDemo(lab).told();
     }

@@ -1,4 +1,4 @@
-/** The commands demo, lab, bench and chaos. */
+/** The {@code demo}, {@code lab}, {@code bench} and {@code chaos} commands. */
 @NullMarked
 package io.pgbaton.lab.command;
 

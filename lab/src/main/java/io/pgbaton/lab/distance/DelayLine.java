@@ -5,14 +5,17 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 
-/** A process that gives back each packet of a device after a time. */
+/**
+ * A process that simulates latency by reading each packet from a TUN device and writing it back
+ * after a delay.
+ */
 public final class DelayLine {
 
     private record Packet(byte[] bytes, long due) {}
 
     private DelayLine() {}
 
-    /** Arguments: the device, and the time in nanoseconds. */
+    /** Runs until killed. The arguments are the device name and the delay in nanoseconds. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Tun device = Tun.open(arguments[0]);
         long delay = Long.parseLong(arguments[1]);

@@ -19,10 +19,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Lets what hosts say to each other arrive later, in the lab's own network. Connections that one
- * opens to another that is far are marked; marked packets leave the loopback by a device behind
- * which {@link DelayLine} holds them up, and come back by it. So everything is late, a refused
- * connection too. Who belongs to no host, as the clients do, is near everything.
+ * Simulates network latency between hosts, in the lab's own network namespace.
+ *
+ * <p>Connections to a distant host are marked. Marked packets are routed from the loopback
+ * interface through a TUN device, where {@link DelayLine} delays them and writes them back. All
+ * traffic is therefore delayed, including connection refusals. Processes that belong to no host,
+ * such as the clients, have no added latency.
  */
 public final class Distance implements AutoCloseable {
 
@@ -37,7 +39,9 @@ public final class Distance implements AutoCloseable {
     private final Path classes;
 
     /**
-     * @param classes where the lab's own classes are
+     * Creates the simulator.
+     *
+     * @param classes the directory of the lab's compiled classes
      */
     public Distance(RunCgroups cgroups, ServerProcess processes, RunFolder run, Path classes) {
         this.cgroups = cgroups;
@@ -47,11 +51,12 @@ public final class Distance implements AutoCloseable {
     }
 
     /**
-     * Puts hosts into their regions. To be called before anything listens.
+     * Assigns hosts to regions. Must be called before any server listens.
      *
-     * @param hosts each with its addresses
-     * @param regions where a host is
-     * @param roundTrip zero: connections between regions are only marked, so that they can be cut
+     * @param hosts the addresses of each host
+     * @param regions returns the region of a host
+     * @param roundTrip the round-trip time between regions; if zero, connections between regions
+     *     are only marked, so that they can be cut
      */
     public void put(
             Map<String, Set<String>> hosts, Function<String, Region> regions, Duration roundTrip) {
@@ -62,7 +67,7 @@ public final class Distance implements AutoCloseable {
         }
     }
 
-    /** Makes the way for what is far; nobody goes it yet. */
+    /** Sets up the delayed route, without sending any traffic through it yet. */
     public void open(Duration delay) {
         route();
         Path log = run.log(SERVER);
@@ -92,14 +97,17 @@ public final class Distance implements AutoCloseable {
                 });
     }
 
-    /** What these hosts connect to an address from now on goes that way, and what is answered. */
+    /**
+     * Sends new connections from these hosts to an address through the delayed route, in both
+     * directions.
+     */
     public void lead(List<String> hosts, String address) {
         hosts.forEach(
                 host -> mangle(opening(host, "-d", address, "-j", "CONNMARK", "--set-mark", "1")));
         mangle("-A", "OUTPUT", "-j", "CONNMARK", "--restore-mark");
     }
 
-    /** All are near again; what is under way is lost, and sent anew. */
+    /** Removes all latency. Packets in transit are dropped, and then retransmitted. */
     @Override
     public void close() {
         mangle("-F");
@@ -110,7 +118,10 @@ public final class Distance implements AutoCloseable {
         }
     }
 
-    /** The local addresses are looked up after the mark is, not before, as is usual. */
+    /**
+     * Creates the TUN device and the routing rules. The rule for marked packets must precede the
+     * lookup of local addresses, which normally comes first.
+     */
     private static void route() {
         Commands.run("ip", "tuntap", "add", "dev", DEVICE, "mode", "tun");
         set("all", "rp_filter", "0");
@@ -150,7 +161,7 @@ public final class Distance implements AutoCloseable {
         hosts.keySet().forEach(host -> mangle(opening(host, "-j", chain(regions.apply(host)))));
     }
 
-    /** A rule for the first packet of what a host connects. */
+    /** Returns an iptables rule that matches the first packet of a host's outgoing connections. */
     private String[] opening(String host, String... rest) {
         cgroups.host(host).create();
         return Stream.concat(
@@ -184,7 +195,7 @@ public final class Distance implements AutoCloseable {
         }
     }
 
-    /** Whether somebody has taken hold of the device. */
+    /** Returns whether a process has attached to the TUN device. */
     private static boolean carrier() {
         return Commands.run("ip", "-o", "link", "show", "dev", DEVICE).contains("LOWER_UP");
     }

@@ -14,7 +14,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
 /**
- * A network device whose packets a program reads and writes (Linux,
+ * A TUN network device, whose packets this program reads and writes (Linux,
  * Documentation/networking/tuntap.rst). One thread may read while another writes.
  */
 final class Tun {
@@ -44,7 +44,7 @@ final class Tun {
         this.file = file;
     }
 
-    /** Takes hold of a device that is there. */
+    /** Attaches to an existing device. */
     static Tun open(String device) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             int file = (int) OPEN.invokeExact(arena.allocateFrom("/dev/net/tun"), READ_AND_WRITE);
@@ -62,7 +62,7 @@ final class Tun {
         }
     }
 
-    /** Waits for the next packet. */
+    /** Waits for the next packet and returns it. */
     byte[] read() {
         try {
             long length = (long) READ.invokeExact(file, in, (long) LONGEST);
@@ -77,7 +77,10 @@ final class Tun {
         }
     }
 
-    /** One that the kernel has no room for is lost, as on any way. */
+    /**
+     * Writes a packet. If the kernel has no buffer space, the packet is dropped, as on a real
+     * network.
+     */
     void write(byte[] packet) {
         MemorySegment.copy(packet, 0, out, JAVA_BYTE, 0, packet.length);
         try {

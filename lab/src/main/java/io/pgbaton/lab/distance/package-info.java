@@ -1,4 +1,4 @@
-/** Puts the hosts of a lab into regions that are far from each other. */
+/** Simulates regions by adding network latency between the hosts of a lab. */
 @NullMarked
 package io.pgbaton.lab.distance;
 

@@ -9,19 +9,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How a failover, or a switchover, ended.
+ * The result of a failover or switchover drill.
  *
- * @param oldPrimary the node that was primary when the blow fell
- * @param writable the nodes that are writable now; one, if all is well
- * @param sealedEpoch the newest sealed epoch in etcd, if etcd answers
+ * @param oldPrimary the primary at the start of the drill
+ * @param writable the nodes that are writable at the end; exactly one on success
+ * @param sealedEpoch the latest sealed epoch in etcd, or empty if etcd did not respond
  * @param sealedPrimary the primary of that epoch
- * @param sealed whether an epoch newer than before the kill is sealed
- * @param load what the clients noticed
- * @param lost acknowledged writes that the new primary does not have; empty if they were not
- *     counted, for not exactly one node was writable
- * @param figures where the time went
- * @param steps milliseconds of each step, as the decider tells them; empty if it did not
- * @param total from the kill until the last pool led to the new primary; empty if it never did
+ * @param sealed whether a new epoch was sealed during the drill
+ * @param load the statistics of the clients
+ * @param lost the number of acknowledged writes missing on the new primary, or empty if they were
+ *     not counted because there was not exactly one writable node
+ * @param figures the duration of each phase
+ * @param steps the duration of each step in milliseconds, as the decider reported it; empty if it
+ *     did not
+ * @param total the time from the failure until the last pool routed to the new primary, or empty if
+ *     that never happened
  */
 public record DrillOutcome(
         String oldPrimary,
@@ -40,12 +42,15 @@ public record DrillOutcome(
         steps = Collections.unmodifiableMap(new LinkedHashMap<>(steps));
     }
 
-    /** Whether another node is primary now. */
+    /** Returns whether the primary has changed. */
     public boolean moved() {
         return sealedPrimary.isPresent() && !sealedPrimary.get().equals(oldPrimary);
     }
 
-    /** One writable node, which the newest sealed epoch names, and nothing lost. */
+    /**
+     * Returns whether a new epoch was sealed, its primary is the only writable node, and no write
+     * was lost.
+     */
     public boolean good() {
         return sealed
                 && writable.size() == 1
@@ -53,7 +58,7 @@ public record DrillOutcome(
                 && lost.equals(Optional.of(0L));
     }
 
-    /** How many writable nodes the newest sealed epoch names: 1, or 0. */
+    /** Returns 1 if a new epoch was sealed and its primary is writable, otherwise 0. */
     public long sealedPrimaries() {
         return sealed
                 ? writable.stream().filter(node -> sealedPrimary.equals(Optional.of(node))).count()

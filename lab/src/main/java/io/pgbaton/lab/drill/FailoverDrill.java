@@ -31,15 +31,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
- * Takes the write role away from the primary while clients write (kills its whole host, unless
- * another blow is given), waits until pgbaton has moved it, and counts.
+ * Triggers a failover or switchover while clients write, waits for it to complete, and measures the
+ * effect. By default it kills the primary's host.
  *
  * <ol>
- *   <li>Clients write through the pool; the event feed is followed.
- *   <li>The blow falls: the host is killed at once, or a switchover is asked for.
- *   <li>A newer epoch is sealed and the pool leads to its primary, or patience ends.
- *   <li>Clients go on for a moment, so that every one of them has been seen writing again.
- *   <li>Exactly one node is writable; only then are the acknowledged writes looked for in it.
+ *   <li>Clients start writing through the pool, and pgbaton's events are consumed.
+ *   <li>The trigger runs: the host is killed, or a switchover is requested.
+ *   <li>The drill waits, up to a timeout, until a new epoch is sealed and the pool routes to its
+ *       primary.
+ *   <li>The clients continue briefly, so that each of them is seen to write again.
+ *   <li>If exactly one node is writable, it is checked for all acknowledged writes.
  * </ol>
  */
 public final class FailoverDrill implements AutoCloseable {
@@ -49,7 +50,7 @@ public final class FailoverDrill implements AutoCloseable {
     private static final Duration BEFORE = Duration.ofMillis(2000);
     private static final int VANTAGES = 2;
 
-    /** What decisions are told in; the figures need no more. */
+    /** The topics that report decisions, which are all that the measurements need. */
     private static final Set<Topic> DECISIONS = Set.of(Topic.TOPOLOGY, Topic.RECOVERY, Topic.POOLS);
 
     private static final Set<Topic> WITH_OBSERVATIONS =
@@ -66,23 +67,31 @@ public final class FailoverDrill implements AutoCloseable {
     private volatile Consumer<Envelope> listener = event -> {};
 
     /**
-     * @param perSecond inserts a second, all connections together
+     * Creates a drill that kills the primary's host.
+     *
+     * @param perSecond the total inserts per second over all connections
      */
     public FailoverDrill(Lab lab, int connections, int perSecond) {
         this(lab, connections, perSecond, Lab::kill);
     }
 
-    /** With another blow than {@link Lab#kill}. */
+    /** Creates a drill with a trigger other than {@link Lab#kill}. */
     public FailoverDrill(Lab lab, int connections, int perSecond, Blow blow) {
         this(lab, connections, perSecond, blow, WITH_OBSERVATIONS, true);
     }
 
-    /** For a lab whose Kafka dies too: etcd is looked at for what no event will tell. */
+    /**
+     * Creates a drill that polls etcd instead of waiting for events, for a lab in which Kafka also
+     * fails.
+     */
     public static FailoverDrill withoutEvents(Lab lab, int connections, int perSecond) {
         return new FailoverDrill(lab, connections, perSecond, Lab::kill, DECISIONS, false);
     }
 
-    /** For figures: observations, which are many, are not heard, so that measuring is not felt. */
+    /**
+     * Creates a drill for benchmarks. It does not consume the high-volume observations, so as not
+     * to affect the measurement.
+     */
     public static FailoverDrill measuring(Lab lab, int connections, int perSecond, Blow blow) {
         return new FailoverDrill(lab, connections, perSecond, blow, DECISIONS, true);
     }
@@ -105,27 +114,30 @@ public final class FailoverDrill implements AutoCloseable {
                         });
     }
 
-    /** What makes the write role move. */
+    /** The action that triggers the failover or switchover. */
     @FunctionalInterface
     public interface Blow {
-        /** Returns as soon as it has fallen; what comes of it is looked at afterwards. */
+        /** Runs the action, without waiting for its consequences. */
         void strike(Lab lab, String primary);
     }
 
-    /** What a person may be told while it runs. */
+    /** Receives the progress of a drill, for display. */
     public interface Listener {
         Listener NOBODY = new Listener() {};
 
-        /** The clients write; the blow falls next. */
+        /** Called when the clients are writing, before the trigger runs. */
         default void before(String primary, long epoch) {}
 
-        /** The blow has fallen: the host was killed. */
+        /** Called after the trigger has run, for example after the host was killed. */
         default void killed(String primary, Instant at) {}
 
-        /** An event came; called on the feed's thread, before {@link #killed} too. */
+        /** Called for each event, on the consumer's thread, possibly before {@link #killed}. */
         default void heard(Envelope event) {}
 
-        /** A newer epoch is sealed and the pool leads there; the clients still write. */
+        /**
+         * Called when a new epoch is sealed and the pool routes to its primary. The clients are
+         * still writing.
+         */
         default void mended() {}
     }
 
@@ -178,7 +190,10 @@ public final class FailoverDrill implements AutoCloseable {
         }
     }
 
-    /** Waits until a majority of vantages has reported a node as refusing; false if none did. */
+    /**
+     * Waits until a majority of the vantages have reported that a node refuses connections. Returns
+     * false on timeout.
+     */
     public boolean awaitReportedDown(String node, Duration patience) {
         Set<String> vantages = ConcurrentHashMap.newKeySet();
         Consumer<Envelope> onEvent =
@@ -217,7 +232,7 @@ public final class FailoverDrill implements AutoCloseable {
         }
     }
 
-    /** Time must pass here for the clients to be seen: the moment is long, the writes many. */
+    /** Lets the clients make as many writes as they normally make in the given time. */
     private void letRun(LoadClient load, Duration moment) {
         long enough = load.acknowledgedCount() + perSecond * moment.toMillis() / 1000;
         try {
@@ -226,7 +241,7 @@ public final class FailoverDrill implements AutoCloseable {
                     moment.multipliedBy(5),
                     () -> load.acknowledgedCount() >= enough);
         } catch (LabFailure e) {
-            // They do not write: the report will tell by its gap.
+            // The clients cannot write; the report shows this as a write gap.
         }
     }
 

@@ -15,14 +15,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Where the time of a failover went, in milliseconds, by the wall clock that the whole lab shares;
- * absent where an event is missing.
+ * The duration of each phase of a failover in milliseconds, measured with the wall clock that the
+ * whole lab shares. A duration is empty if one of its events is missing.
  *
- * @param detect from the kill until a decider owns the new epoch
- * @param revoke until a candidate is chosen: voters revoked and drained
- * @param promote until the candidate's timeline switch was seen
+ * @param detect from the kill until a decider starts the new epoch
+ * @param revoke until the voters are revoked and drained, and a candidate is chosen
+ * @param promote until the candidate's timeline switch is observed
  * @param seal until the new topology is sealed
- * @param pools until the last pool leads to the new primary, verified
+ * @param pools until the last pool is verified to route to the new primary
  */
 public record Figures(
         Optional<Double> detect,
@@ -32,6 +32,8 @@ public record Figures(
         Optional<Double> pools) {
 
     /**
+     * Computes the durations from the events.
+     *
      * @param epoch the epoch that was sealed
      */
     static Figures of(Instant killed, long epoch, List<Envelope> heard) {

@@ -8,18 +8,21 @@ import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import java.util.List;
 
-/** Whether the write role has moved: a newer epoch is sealed and the pool leads to its primary. */
+/**
+ * Detects that a failover or switchover is complete: a newer epoch is sealed, and the pool routes
+ * to its primary.
+ */
 final class Handover {
 
     private Handover() {}
 
-    /** By what was told since. */
+    /** Returns whether the received events show completion after the given epoch. */
     static boolean told(List<Envelope> heard, long epoch) {
         return heard.stream().anyMatch(event -> sealed(event, epoch))
                 && heard.stream().anyMatch(event -> routed(event, epoch));
     }
 
-    /** By what stands in etcd, which needs no Kafka. */
+    /** Returns whether etcd shows completion after the given epoch. Works without Kafka. */
     static boolean recorded(EtcdJsonClient etcd, long epoch) {
         return etcd.get(Key.topology(LabClusterFile.CLUSTER))
                         .filter(topology -> topology.epoch().number() > epoch)

@@ -11,7 +11,7 @@ import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
 import java.util.List;
 
-/** Whether the cluster is whole: the state from which a failover is measured. */
+/** Waits for a fully healthy cluster, the state from which a failover is measured. */
 public final class Health {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration INTERVAL = Duration.ofMillis(100);
@@ -19,8 +19,9 @@ public final class Health {
     private Health() {}
 
     /**
-     * Waits until every standby is a voter of the rule in force, nothing is being changed, and that
-     * is so on the nodes, too: the primary alone takes writes, and all standbys stream from it.
+     * Waits until every standby is a voter in the current quorum rule and no rule change is
+     * pending. The nodes must agree: only the primary accepts writes, and all standbys stream from
+     * it.
      */
     public static void await(Lab lab) {
         EtcdJsonClient etcd = new EtcdJsonClient(lab);

@@ -5,8 +5,8 @@ import io.pgbaton.lab.distance.Region;
 import java.util.List;
 
 /**
- * A region that nothing is heard of any more: its database, etcd's member and pgbaton's services.
- * Clients, their pool and Kafka are not in it: a client that is cut off notices nothing else.
+ * Simulates the loss of a region, with its database node, etcd member and pgbaton services. The
+ * clients, their pool and Kafka stay connected, because disconnected clients could measure nothing.
  */
 public final class LostRegion {
 
@@ -14,19 +14,19 @@ public final class LostRegion {
 
     private LostRegion() {}
 
-    /** Cuts off the region that a node is in, the node last. */
+    /** Disconnects all hosts in a node's region, the node itself last. */
     public static void cut(Lab lab, String node) {
         of(lab, node).forEach(lab::cut);
         lab.cut(node);
     }
 
-    /** Brings it back. */
+    /** Reconnects all hosts in a node's region. */
     public static void heal(Lab lab, String node) {
         lab.heal(node);
         of(lab, node).forEach(lab::heal);
     }
 
-    /** The others that are there. */
+    /** Returns the other affected hosts in a node's region. */
     private static List<String> of(Lab lab, String node) {
         return lab.hosts().stream()
                 .filter(host -> !host.equals(node))

@@ -15,31 +15,34 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commits that tell one moment from the next, in the cluster and in a restored copy of it. */
+/**
+ * Commits named rows that mark points in time, and reads them from the cluster or from a restored
+ * copy.
+ */
 public record RestoredOrders(Lab lab) {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** Where a copy goes. */
+    /** Returns the data directory for the restored copy. */
     public Path folder() {
         return lab.run().of("restored").resolve("data");
     }
 
-    /** Makes their table, where it is not there. */
+    /** Creates the table if it does not exist. */
     public void create() {
         execute("create table if not exists moments (name text primary key)");
     }
 
-    /** Has it gone, everywhere at once. */
+    /** Drops the table on the primary, and thereby on all standbys. */
     public void drop() {
         execute("drop table moments");
     }
 
-    /** Commits one on the primary. */
+    /** Commits a row with the given name on the primary. */
     public void commit(String name) {
         execute("insert into moments values ('" + name + "')");
     }
 
-    /** Waits until the primary has it and takes more. */
+    /** Waits until the primary has the named row and accepts writes. */
     public void await(String name) {
         Await.until(
                 "the primary to take commits",
@@ -57,7 +60,7 @@ public record RestoredOrders(Lab lab) {
                 });
     }
 
-    /** What the cluster has. */
+    /** Returns the row names in the running cluster. */
     public List<String> live() {
         try (Connection connection = connection();
                 Statement select = connection.createStatement();
@@ -72,7 +75,10 @@ public record RestoredOrders(Lab lab) {
         }
     }
 
-    /** What the copy has: started, asked and stopped as the restore command says. */
+    /**
+     * Returns the row names in the restored copy. Starts, queries and stops the copy as the restore
+     * command's output instructs.
+     */
     public List<String> restored() {
         String data = folder().toString();
         String bin = lab.programs().folder();

@@ -1,4 +1,4 @@
-/** A failover under load, from the kill to the count of what was lost. */
+/** Runs a failover under load, from injecting the failure to counting the lost writes. */
 @NullMarked
 package io.pgbaton.lab.drill;
 

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Where a browser of this machine finds the lab's gateway. */
+/** Makes the lab's gateway reachable from a browser on this machine. */
 public final class GatewayForward {
 
     private static final String NAME = "door";
@@ -20,7 +20,10 @@ public final class GatewayForward {
     private static final int PORT = 8080;
     private static final Duration SOON = Duration.ofSeconds(30);
 
-    /** The entry script opens this machine's network as this file before it enters another. */
+    /**
+     * The file descriptor on which the entry script opens the machine's network namespace, before
+     * it enters the lab's.
+     */
     private static final int OUTSIDE = 7;
 
     private static final int INSIDE = 8;
@@ -28,8 +31,8 @@ public final class GatewayForward {
     private GatewayForward() {}
 
     /**
-     * The page's address. Where the lab has a network of its own, a {@link PortForward} leads into
-     * it from now on; it ends with the lab.
+     * Returns the URL of the web page. If the lab has its own network namespace, also starts a
+     * {@link PortForward} into it, which stops with the lab.
      */
     public static String open(Lab lab) {
         Path outside = Path.of("/proc/self/fd", Integer.toString(OUTSIDE));

@@ -13,8 +13,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * A process of its own that listens on this machine's loopback and connects in the lab's network: a
- * socket stays in the network that its thread was in when it was made, setns(2).
+ * A separate process that listens on the machine's loopback interface and forwards connections into
+ * the lab's network namespace. This works because a socket stays in the namespace in which it was
+ * created (setns(2)).
  */
 public final class PortForward {
 
@@ -23,8 +24,10 @@ public final class PortForward {
     private PortForward() {}
 
     /**
-     * @param arguments the port to listen on if it is free, the file that the port is written to,
-     *     the file descriptor of the lab's network, host and port in there
+     * Forwards connections until killed.
+     *
+     * @param arguments the preferred listening port, the file to which the actual port is written,
+     *     the file descriptor of the lab's network namespace, and the target host and port
      */
     public static void main(String[] arguments) throws IOException {
         ServerSocket outside = listen(Integer.parseInt(arguments[0]));
@@ -37,7 +40,7 @@ public final class PortForward {
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         while (true) {
             Socket browser = outside.accept();
-            // Threads are in the network of the thread that starts them.
+            // A new thread inherits the network namespace of the thread that starts it.
             Thread.ofPlatform().daemon().start(() -> lead(browser, inside));
         }
     }
@@ -80,7 +83,7 @@ public final class PortForward {
             pass(browser, gateway);
             back.join();
         } catch (IOException e) {
-            // The gateway is down: the browser sees its connection closed.
+            // The gateway is down, so the browser's connection is closed.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -100,7 +103,7 @@ public final class PortForward {
         try {
             socket.close();
         } catch (IOException e) {
-            // It is closed.
+            // The socket is already closed.
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Leads a browser of this machine into the lab's network. */
+/** Forwards a browser's connections from this machine into the lab's network namespace. */
 @NullMarked
 package io.pgbaton.lab.forward;
 

@@ -5,32 +5,30 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits by looking, at a short interval, with a deadline that names what was waited for. */
+/** Polls a condition at a short interval. On timeout, the error names what was awaited. */
 public final class Await {
     private static final Duration INTERVAL = Duration.ofMillis(10);
 
     private Await() {}
 
     /**
-     * Blocks until the condition holds.
+     * Blocks until the condition is true.
      *
-     * @throws LabFailure when it does not hold within {@code patience}
+     * @throws LabFailure if it is not true within {@code patience}
      */
     public static void until(String what, Duration patience, BooleanSupplier condition) {
         until(what, patience, INTERVAL, condition);
     }
 
-    /**
-     * As {@link #until(String, Duration, BooleanSupplier)}, looking at an interval of one's own.
-     */
+    /** Works like {@link #until(String, Duration, BooleanSupplier)}, with a given poll interval. */
     public static void until(
             String what, Duration patience, Duration interval, BooleanSupplier condition) {
         until(() -> what, patience, interval, condition);
     }
 
     /**
-     * As {@link #until(String, Duration, Duration, BooleanSupplier)}, for what is best told with
-     * what was seen until then.
+     * Works like {@link #until(String, Duration, Duration, BooleanSupplier)}, but computes the
+     * description on failure, so that it can include the last observed state.
      */
     public static void until(
             Supplier<String> what,

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One cgroup v2 folder. {@code cgroup.kill} is the atomic death of everything in it, {@code
- * cgroup.freeze} makes it hang (Linux, Documentation/admin-guide/cgroup-v2.rst).
+ * One cgroup v2 directory. Writing {@code cgroup.kill} kills all its processes atomically, and
+ * {@code cgroup.freeze} suspends them (Linux, Documentation/admin-guide/cgroup-v2.rst).
  */
 public record Cgroup(Path folder) {
     private static final String USED = "usage_usec ";
 
-    /** Makes the folder, where it is missing. */
+    /** Creates the cgroup if it does not exist. */
     public Cgroup create() {
         try {
             Files.createDirectories(folder);
@@ -34,7 +34,10 @@ public record Cgroup(Path folder) {
         return new Cgroup(folder.resolve(name));
     }
 
-    /** SIGKILLs every process in it and below, at once; works while frozen. */
+    /**
+     * Sends SIGKILL to all processes in this cgroup and its descendants at once, even if they are
+     * frozen.
+     */
     public void kill() {
         write("cgroup.kill", "1");
     }
@@ -43,27 +46,33 @@ public record Cgroup(Path folder) {
         write("cgroup.freeze", "1");
     }
 
-    /** Lets its processes run again. A killed cgroup stays frozen until this is called. */
+    /**
+     * Resumes the cgroup's processes. A frozen cgroup stays frozen after a kill, until this is
+     * called.
+     */
     public void thaw() {
         write("cgroup.freeze", "0");
     }
 
-    /** Whether it was asked to freeze. */
+    /** Returns whether a freeze has been requested. */
     public boolean frozen() {
         return read("cgroup.freeze").strip().equals("1");
     }
 
-    /** Whether a live process is in it or below. */
+    /** Returns whether this cgroup or a descendant contains a live process. */
     public boolean populated() {
         return read("cgroup.events").lines().anyMatch("populated 1"::equals);
     }
 
-    /** The processes in it, not those below. */
+    /** Returns the processes in this cgroup, excluding those in its descendants. */
     public List<Long> pids() {
         return read("cgroup.procs").lines().map(Long::valueOf).toList();
     }
 
-    /** The processor time that its processes and those below have used, the dead included. */
+    /**
+     * Returns the CPU time used in this cgroup and its descendants, including by processes that
+     * have exited.
+     */
     public Duration processorTime() {
         return read("cpu.stat")
                 .lines()
@@ -74,13 +83,13 @@ public record Cgroup(Path folder) {
                 .orElse(Duration.ZERO);
     }
 
-    /** Removes it and everything below; its processes have to be gone. */
+    /** Deletes this cgroup and its descendants, which must contain no processes. */
     public void remove() {
         try (Stream<Path> below = Files.list(folder)) {
             below.filter(Files::isDirectory).forEach(path -> new Cgroup(path).remove());
             Files.delete(folder);
         } catch (NoSuchFileException e) {
-            // Gone already: someone else cleaned up.
+            // Another process has already deleted the cgroup.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -90,7 +99,7 @@ public record Cgroup(Path folder) {
         try {
             Files.writeString(folder.resolve(file), value);
         } catch (NoSuchFileException e) {
-            // A cgroup that does not exist holds nothing to act on.
+            // A cgroup that does not exist has no processes to act on.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -6,20 +6,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs short commands to their end. */
+/** Runs short external commands to completion. */
 public final class Commands {
     private Commands() {}
 
     /**
-     * Runs a command and returns what it printed.
+     * Runs a command and returns its output.
      *
-     * @throws LabFailure when it fails, with its last words
+     * @throws LabFailure if the command fails; the exception includes its output
      */
     public static String run(String... command) {
         return run("", List.of(command));
     }
 
-    /** Starts a command that takes its time, and does not wait for it; what it prints is lost. */
+    /** Starts a long-running command without waiting for it, and discards its output. */
     public static void start(String... command) {
         try {
             new ProcessBuilder(command)
@@ -32,7 +32,7 @@ public final class Commands {
         }
     }
 
-    /** Runs a command as the postgres user, with a text on its standard input. */
+    /** Runs a command as the postgres user, with the given text as its standard input. */
     public static String runAsPostgres(String input, List<String> command) {
         List<String> whole =
                 new ArrayList<>(

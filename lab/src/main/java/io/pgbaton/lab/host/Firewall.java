@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Cuts wires between hosts with iptables, inside the lab's own network namespace.
+ * Creates network partitions between hosts with iptables, inside the lab's own network namespace.
  *
- * <p>Packets are dropped, not refused: a cut host vanishes, it does not say goodbye. On one
- * loopback every outgoing connection has the source 127.0.0.1, so a sender is told by its cgroup
- * (matched in OUTPUT; in INPUT a cgroup never matches), and what comes back to it by the ports it
- * uses.
+ * <p>Packets are dropped, not rejected, so a disconnected host simply stops responding. On the
+ * shared loopback interface, every outgoing connection has the source address 127.0.0.1. A sender
+ * is therefore identified by its cgroup (which matches only in OUTPUT, never in INPUT), and replies
+ * to it by the ports that it uses.
  */
 public final class Firewall {
     private static final Pattern CONNECTION =
@@ -21,14 +21,17 @@ public final class Firewall {
     private final boolean allowed;
 
     /**
-     * @param allowed whether this network is the lab's own; the machine's rules are never touched
+     * Creates the firewall.
+     *
+     * @param allowed whether the lab has its own network namespace; the machine's rules are never
+     *     changed
      */
     public Firewall(RunCgroups cgroups, boolean allowed) {
         this.cgroups = cgroups;
         this.allowed = allowed;
     }
 
-    /** Makes a host vanish: nothing reaches it, nothing leaves it, open connections included. */
+    /** Drops all packets from and to a host, including those of open connections. */
     public void cut(String host, Collection<String> addresses) {
         heal(host);
         iptables("-N", in(host));
@@ -40,13 +43,13 @@ public final class Firewall {
         iptables("-A", out(host), "-m", "cgroup", "--path", path(host), "-j", "DROP");
         iptables("-I", "OUTPUT", "-j", out(host));
         iptables("-I", "INPUT", "-j", in(host));
-        // No new connection can be made by now; drop what would still come in on the open ones.
+        // New connections are blocked now. Also drop incoming packets on the open ones.
         for (int port : clientPorts(host)) {
             iptables("-A", in(host), "-p", "tcp", "--dport", Integer.toString(port), "-j", "DROP");
         }
     }
 
-    /** Undoes {@link #cut(String, Collection)}; does nothing where nothing is cut. */
+    /** Undoes {@link #cut(String, Collection)}. Does nothing if the host is not disconnected. */
     public void heal(String host) {
         if (!allowed || !succeeds("-n", "-L", in(host))) {
             return;
@@ -59,7 +62,10 @@ public final class Firewall {
         }
     }
 
-    /** Drops what a host sends to an address, until {@link #healBetween} or {@link #healAll()}. */
+    /**
+     * Drops the packets that a host sends to an address, until {@link #healBetween} or {@link
+     * #healAll()}.
+     */
     public void cutBetween(String sender, String address) {
         between("-A", sender, address);
     }
@@ -83,7 +89,10 @@ public final class Firewall {
                 "DROP");
     }
 
-    /** Drops one connection by its client's port, both ways: a WAL stream, until healAll. */
+    /**
+     * Drops the packets of one connection, such as a WAL stream, in both directions until {@link
+     * #healAll()}. The connection is identified by its client port.
+     */
     public void cutPort(int clientPort) {
         String port = Integer.toString(clientPort);
         iptables("-A", "INPUT", "-p", "tcp", "--dport", port, "-j", "DROP");
@@ -91,8 +100,8 @@ public final class Firewall {
     }
 
     /**
-     * Drops, both ways, all of the connections that were marked as far when they were opened, until
-     * {@link #healFar} or {@link #healAll()}.
+     * Drops the packets of all connections that were marked as crossing regions when they were
+     * opened, in both directions, until {@link #healFar} or {@link #healAll()}.
      */
     public void cutFar() {
         if (!succeeds(far("-C"))) {
@@ -100,7 +109,7 @@ public final class Firewall {
         }
     }
 
-    /** Undoes {@link #cutFar}; does nothing where nothing is cut. */
+    /** Undoes {@link #cutFar}. Does nothing if it is not in effect. */
     public void healFar() {
         if (succeeds(far("-C"))) {
             iptables(far("-D"));
@@ -111,7 +120,7 @@ public final class Firewall {
         return new String[] {change, "INPUT", "-m", "connmark", "--mark", "1", "-j", "DROP"};
     }
 
-    /** Undoes every cut. */
+    /** Removes all network partitions. */
     public void healAll() {
         if (allowed) {
             iptables("-F");
@@ -127,7 +136,8 @@ public final class Firewall {
                 .map(CONNECTION::matcher)
                 .filter(matcher -> matcher.matches())
                 .map(matcher -> Integer.valueOf(matcher.group(1)))
-                // A server's own port is covered by its address; other servers share the number.
+                // Skip listening ports: the address rules cover them, and other servers use the
+                // same numbers.
                 .filter(port -> port >= 32768)
                 .distinct()
                 .toList();
@@ -155,13 +165,15 @@ public final class Firewall {
         }
     }
 
-    /** Whether this network is the lab's own. */
+    /** Returns whether the lab has its own network namespace. */
     public boolean allowed() {
         return allowed;
     }
 
     /**
-     * @throws LabFailure when this network is the machine's own
+     * Checks that the lab has its own network namespace.
+     *
+     * @throws LabFailure if it uses the machine's network
      */
     public void requireAllowed() {
         if (!allowed) {

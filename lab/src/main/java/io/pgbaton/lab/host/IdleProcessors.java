@@ -6,9 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Whether this machine's processors have time to spare. Eight JVMs that have just started share two
- * cores here and compile for some seconds more; no host of a real cluster looks like that when its
- * primary dies.
+ * Waits until this machine has idle CPU capacity. Eight newly started JVMs on two cores keep
+ * compiling for several seconds, a load that no real cluster has when its primary fails.
  */
 public final class IdleProcessors {
     private static final Path STAT = Path.of("/proc/stat");
@@ -18,9 +17,9 @@ public final class IdleProcessors {
     private IdleProcessors() {}
 
     /**
-     * Ticks of all processors together since the boot.
+     * The clock ticks of all CPUs since boot.
      *
-     * @param idle ticks with nothing to do, or waiting for a disk
+     * @param idle the ticks spent idle or waiting for I/O
      */
     record Ticks(long all, long idle) {
         /** Reads the first line of {@code /proc/stat}; see proc_stat(5). */
@@ -33,14 +32,16 @@ public final class IdleProcessors {
             return new Ticks(all, Long.parseLong(fields[4]) + Long.parseLong(fields[5]));
         }
 
-        /** Which share of the time since then was used, 0 to 1. */
+        /**
+         * Returns the fraction of CPU time, from 0 to 1, that was used since an earlier reading.
+         */
         double busySince(Ticks before) {
             long passed = all - before.all;
             return passed <= 0 ? 0 : 1 - (double) (idle - before.idle) / passed;
         }
     }
 
-    /** Waits until the machine has been calm for a moment; false when patience ended first. */
+    /** Waits until CPU usage has been low for a short period. Returns false on timeout. */
     public static boolean await(Duration patience) {
         Ticks[] before = {now()};
         try {

@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The kernel's own threads that end a server's {@code fsync} (its workqueue kblockd, run by the
- * threads that are named {@code kworker/CPU:NUMBERH}). They are of the usual class: among servers
- * of the real-time class they would come last, and each sync would wait for whoever computes.
+ * Raises the priority of the kernel threads that complete a server's {@code fsync}: the kblockd
+ * workqueue, run by the threads named {@code kworker/CPU:NUMBERH}. In the normal scheduling class
+ * they would run after the real-time servers, so every sync would wait for any busy server.
  *
- * <p>Where a machine does not show them, or does not allow it, they stay as they are.
+ * <p>Has no effect if the machine hides these threads or does not permit the change.
  */
 public final class KernelWorkers {
 
@@ -22,12 +22,12 @@ public final class KernelWorkers {
 
     private KernelWorkers() {}
 
-    /** While a lab is up. */
+    /** Gives the kernel threads priority over all servers, for as long as a lab is running. */
     public static void goFirst() {
         urgent().forEach(worker -> Threads.rank(worker, BEFORE_ALL_SERVERS));
     }
 
-    /** As the kernel started them: when the last lab has ended. */
+    /** Restores the kernel threads' normal priority, after the last lab has stopped. */
     public static void asUsual() {
         urgent().forEach(worker -> Threads.rank(worker, 0));
     }

@@ -1,7 +1,8 @@
 package io.pgbaton.lab.host;
 
 /**
- * What a person reads when the lab cannot go on: what failed and where, and what to do about it.
+ * Thrown when the lab cannot continue. Carries a message for the user: what failed and where, and
+ * what to do about it.
  */
 public final class LabFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -10,8 +11,10 @@ public final class LabFailure extends RuntimeException {
     private final String advice;
 
     /**
+     * Creates the exception.
+     *
      * @param what what failed, and where
-     * @param advice what to do; may span lines
+     * @param advice what to do; may span several lines
      */
     public LabFailure(String what, String advice) {
         super(what + "\n" + advice);
@@ -19,7 +22,7 @@ public final class LabFailure extends RuntimeException {
         this.advice = advice;
     }
 
-    /** As {@link #LabFailure(String, String)}, keeping the cause. */
+    /** Works like {@link #LabFailure(String, String)}, with a cause. */
     public LabFailure(String what, String advice, Throwable cause) {
         super(what + "\n" + advice, cause);
         this.what = what;

@@ -6,13 +6,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * How a server process is started.
+ * The parameters for starting a server process.
  *
- * @param command the server's own command line
- * @param user the system user it runs as
- * @param environment variables besides PATH, HOME and LANG
- * @param priority whether it goes before others
- * @param mounts the arguments of each {@code mount} that only this process sees
+ * @param command the server's command line
+ * @param user the operating system user to run it as
+ * @param environment environment variables in addition to PATH, HOME and LANG
+ * @param priority its scheduling priority
+ * @param mounts the arguments of each {@code mount} command to run in the process's private mount
+ *     namespace
  */
 public record Launch(
         List<String> command,
@@ -25,7 +26,10 @@ public record Launch(
         return new Launch(command, "root", Map.of(), Priority.USUAL, List.of());
     }
 
-    /** PostgreSQL and PgBouncer refuse to run as root. */
+    /**
+     * Returns a launch as the postgres user, because PostgreSQL and PgBouncer refuse to run as
+     * root.
+     */
     public static Launch asPostgres(List<String> command) {
         return new Launch(command, "postgres", Map.of(), Priority.USUAL, List.of());
     }
@@ -34,7 +38,10 @@ public record Launch(
         return new Launch(command, user, environment, other, mounts);
     }
 
-    /** For servers with files of fixed names in /tmp, which two labs on one machine would share. */
+    /**
+     * Gives the server a private /tmp, so that two labs on one machine do not share its fixed-name
+     * files there.
+     */
     public Launch withOwnTmp() {
         return mounting("-t", "tmpfs", "none", "/tmp");
     }

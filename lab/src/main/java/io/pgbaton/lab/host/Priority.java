@@ -3,25 +3,27 @@ package io.pgbaton.lab.host;
 import java.util.List;
 
 /**
- * Who goes first where servers share a machine's processors, as all of them do here. The real-time
- * class {@code SCHED_RR} (sched(7)), as corosync has it, lets a server that is woken run at once
- * instead of after a busy one's slice; among its ranks those go first that are waited for by all
- * and never work for long. The kernel keeps a share of 5 % for everybody else. Where a machine does
- * not allow the class: a nice value of -10.
+ * The scheduling priority of a server. All of the lab's servers share one machine's CPUs.
+ *
+ * <p>In the real-time class {@code SCHED_RR} (sched(7)), which corosync also uses, a server that
+ * wakes up runs immediately instead of waiting for a busy process's time slice. The highest
+ * priorities go to servers that all others wait for and that work only briefly. The kernel reserves
+ * 5 % of the CPU time for all other processes. If the machine does not permit the class, a nice
+ * value of -10 is used.
  */
 public enum Priority {
-    /** What everybody waits for: etcd, PgBouncer. */
+    /** The highest priority, for servers that all others wait for: etcd and PgBouncer. */
     AWAITED(4),
-    /** What is decided on: PostgreSQL. */
+    /** The priority of PostgreSQL. */
     DECIDED_ON(3),
     /**
-     * What decides: coordinators, configurators. Once they have settled: a JVM that starts would
-     * keep the clients waiting for a second.
+     * The priority of the coordinators and configurators. Applied only after startup, because a
+     * starting JVM would stall the clients for a second.
      */
     DECIDES(2, true),
-    /** What tells those that decide: monitors. The same holds of their start. */
+    /** The priority of the health-monitors. Also applied only after startup. */
     OBSERVES(1, true),
-    /** Everything else. */
+    /** The normal priority, for all other processes. */
     USUAL(0);
 
     private final int rank;
@@ -40,7 +42,7 @@ public enum Priority {
         return rank;
     }
 
-    /** For {@code sh -c}: runs its arguments with this priority in its own place. */
+    /** Returns a script for {@code sh -c} that executes its arguments with this priority. */
     public String script() {
         return rank == 0
                 ? "exec \"$@\""
@@ -50,9 +52,9 @@ public enum Priority {
     }
 
     /**
-     * Gives a server that has settled what it did not start with. A JVM's compilers never go before
-     * anybody: what they make faster is next time's work, and on a machine of its own a service has
-     * a processor for them.
+     * Applies the final priority to a server that has finished starting. A JVM's JIT compiler
+     * threads get the idle class: their work only benefits later requests, and on a dedicated host
+     * they would have their own CPU.
      */
     public void settled(long pid) {
         for (Threads.Thread thread : Threads.of(pid)) {
@@ -64,12 +66,12 @@ public enum Priority {
         }
     }
 
-    /** Gives it to the thread that calls, which must be a platform thread. */
+    /** Applies this priority to the calling thread, which must be a platform thread. */
     public void take() {
         Threads.rank(Threads.CALLER, rank);
     }
 
-    /** The words in front of a command that make it run with this priority. */
+    /** Returns the prefix that makes a command run with this priority. */
     List<String> words() {
         return rank == 0 ? List.of() : List.of("sh", "-c", script(), "-");
     }

@@ -5,15 +5,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What a process has of the machine's memory, in KiB; see proc_pid_smaps(5), proc_pid_status(5).
+ * The memory usage of a process in KiB; see proc_pid_smaps(5) and proc_pid_status(5).
  *
- * @param proportional what it has now; a page that several processes share counts in part for each
- *     (Pss)
- * @param largest the most that it has ever had resident (VmHWM)
+ * @param proportional the current proportional set size (Pss), in which shared pages are divided
+ *     among their users
+ * @param largest the peak resident set size (VmHWM)
  */
 public record ProcessMemory(long proportional, long largest) {
 
-    /** Of a process; empty when it has ended. */
+    /** Returns the memory usage of a process, or empty if it has exited. */
     public static Optional<ProcessMemory> of(long pid) {
         Path process = Path.of("/proc", Long.toString(pid));
         try {

@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The cgroups of one run: one for each host, one for the supervisors that reap the hosts' orphans
- * (they must outlive a killed host), one for the process that keeps the run's network alive.
+ * The cgroups of one lab run: one for each host, one for the supervisors, which reap a host's
+ * orphaned processes and so must survive it, and one for the process that keeps the network
+ * namespace alive.
  */
 public final class RunCgroups {
     private static final String ROOT = "pgbaton-lab";
@@ -33,27 +34,30 @@ public final class RunCgroups {
         return all.child("supervisors");
     }
 
-    /** Known to the entry script by this name: it joins the network of the process in it. */
+    /**
+     * Returns the cgroup of the process that holds the network namespace. The entry script finds it
+     * by this name, and joins that namespace.
+     */
     public Cgroup network() {
         return all.child("network");
     }
 
-    /** The path by which {@code iptables -m cgroup} knows a host. */
+    /** Returns the path that identifies a host to {@code iptables -m cgroup}. */
     public String matchPath(String host) {
         return mount.relativize(host(host).folder()).toString();
     }
 
-    /** Whether anything of the run still lives. */
+    /** Returns whether any process of this run is still alive. */
     public boolean populated() {
         return all.populated();
     }
 
-    /** Whether anything of any lab on this machine still lives. */
+    /** Returns whether any process of any lab on this machine is still alive. */
     public boolean anyPopulated() {
         return new Cgroup(mount.resolve(ROOT)).populated();
     }
 
-    /** Kills everything of the run at once and removes its cgroups. */
+    /** Kills all processes of the run at once, and deletes its cgroups. */
     public void destroy() {
         all.kill();
         Await.until("the processes of run " + run + " to be gone", DEATH, () -> !all.populated());

@@ -14,12 +14,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Everything one run of the lab leaves on disk: data, secrets, logs, state. */
+/** The directory of one lab run, with its data, secrets, logs and state. */
 public record RunFolder(Path folder) {
-    /** Where runs live inside the toolbox; the entry script binds the cache's folder there. */
+    /**
+     * The parent directory of all runs inside the toolbox. The entry script bind-mounts it from the
+     * cache directory.
+     */
     public static final Path RUNS = Path.of("/var/lib/pgbaton");
 
-    /** Where what can be used again lives: database templates, formatted storage, JVM caches. */
+    /**
+     * The directory for files that are reused between runs: database templates, formatted Kafka
+     * storage and JVM caches.
+     */
     public static final Path DATA = Path.of("/var/cache/pgbaton");
 
     private static final Path CURRENT = RUNS.resolve("current");
@@ -27,14 +33,14 @@ public record RunFolder(Path folder) {
     private static final Duration REMOVAL = Duration.ofSeconds(10);
 
     /**
-     * The kind of file system that the hosts' data lie on, in the words of stat(1): "ext2/ext3" for
-     * all of that family, "tmpfs" for one in memory.
+     * Returns the type of the file system that holds the hosts' data, as stat(1) names it:
+     * "ext2/ext3" for that whole family, or "tmpfs" for memory.
      */
     public static String fileSystem() {
         return Commands.run("stat", "--file-system", "--format=%T", RUNS.toString()).strip();
     }
 
-    /** Makes the folder of a new run. */
+    /** Creates the directory for a new run. */
     public static RunFolder create() {
         String base = LocalDateTime.now().format(DateTimeFormatter.ofPattern("MMdd-HHmmss"));
         RunFolder run = new RunFolder(RUNS.resolve(base + "-" + ProcessHandle.current().pid()));
@@ -47,7 +53,7 @@ public record RunFolder(Path folder) {
         return run;
     }
 
-    /** The run that commands of other processes speak to, if one is up. */
+    /** Returns the run that other processes' commands connect to, if there is one. */
     public static Optional<RunFolder> current() {
         try {
             return Optional.of(new RunFolder(RUNS.resolve(Files.readString(CURRENT).strip())));
@@ -58,7 +64,7 @@ public record RunFolder(Path folder) {
         }
     }
 
-    /** All runs that left a folder, the latest last. */
+    /** Returns all runs that still have a directory, oldest first. */
     public static List<RunFolder> all() {
         try (Stream<Path> paths = Files.list(RUNS)) {
             return paths.filter(Files::isDirectory)
@@ -90,12 +96,12 @@ public record RunFolder(Path folder) {
         return folder.resolve("secrets");
     }
 
-    /** The folder of one server's files. */
+    /** Returns the directory for one server's files. */
     public Path of(String server) {
         return folder.resolve("servers").resolve(server);
     }
 
-    /** A path as a person outside the toolbox finds it. */
+    /** Translates a path inside the toolbox to the path that a user sees outside it. */
     public static Path seenFromOutside(Path path) {
         String outside = System.getenv("PGBATON_RUNS_SEEN_AS");
         return outside != null && path.startsWith(RUNS)
@@ -103,12 +109,12 @@ public record RunFolder(Path folder) {
                 : path;
     }
 
-    /** Makes this run the one other processes speak to. */
+    /** Makes this the run that other processes' commands connect to. */
     public void publish() {
         writeAtomically(CURRENT, name() + "\n");
     }
 
-    /** Ends the publication, if it is this run's. */
+    /** Undoes {@link #publish}, if this run is the published one. */
     public void withdraw() {
         if (current().equals(Optional.of(this))) {
             try {
@@ -119,7 +125,7 @@ public record RunFolder(Path folder) {
         }
     }
 
-    /** Keeps this run's logs from being tidied up by later runs. */
+    /** Protects this run's logs from cleanup by later runs. */
     public void keep() {
         writeAtomically(kept(), "");
     }
@@ -128,7 +134,10 @@ public record RunFolder(Path folder) {
         return folder.resolve("kept");
     }
 
-    /** Removes the data; logs stay, of the latest runs and of those that are {@link #keep kept}. */
+    /**
+     * Deletes this run's data, and the logs of all but the latest runs and those marked with {@link
+     * #keep}.
+     */
     public void tidy() {
         unmount();
         remove(folder.resolve("servers"));
@@ -140,7 +149,7 @@ public record RunFolder(Path folder) {
                 .forEach(run -> remove(run.folder()));
     }
 
-    /** Writes a file whole or not at all. */
+    /** Replaces a file atomically. */
     public static void writeAtomically(Path path, String text) {
         Path next = path.resolveSibling("." + path.getFileName() + ".new");
         try {
@@ -151,7 +160,10 @@ public record RunFolder(Path folder) {
         }
     }
 
-    /** Makes a folder that servers may pass through, whatever the umask. */
+    /**
+     * Creates a directory and its parents with mode 0755 regardless of the umask, so that servers
+     * can traverse them.
+     */
     public Path make(Path path) {
         synchronized (RunFolder.class) {
             try {
@@ -170,7 +182,10 @@ public record RunFolder(Path folder) {
         }
     }
 
-    /** Takes away what this process has mounted in it; see proc_pid_mounts(5). */
+    /**
+     * Unmounts everything that this process has mounted under the run directory; see
+     * proc_pid_mounts(5).
+     */
     private void unmount() {
         try (Stream<String> mounts = Files.lines(Path.of("/proc/self/mounts"))) {
             mounts.map(line -> line.split(" ")[1])
@@ -182,7 +197,10 @@ public record RunFolder(Path folder) {
         }
     }
 
-    /** A start that was interrupted may still be copying into it for a moment. */
+    /**
+     * Deletes a directory with retries, because an interrupted startup may still be copying files
+     * into it.
+     */
     private static void remove(Path path) {
         Await.until(
                 seenFromOutside(path) + " to be removed",

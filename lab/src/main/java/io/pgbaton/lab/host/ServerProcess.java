@@ -11,15 +11,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Starts one server on a host.
+ * Starts server processes on simulated hosts.
  *
- * <p>Each server runs below a {@code tini -s} of its own that stands outside the host's cgroup: it
- * survives the host's death and reaps the orphans at once. A slow PID 1 would leave zombies for
- * seconds, and PostgreSQL does not start over the lock file of a process that seems to live. The
- * session is its own, so that a Ctrl-C at the terminal does not reach the servers.
+ * <p>Each server runs under its own {@code tini -s}, which is outside the host's cgroup, so it
+ * survives the host's death and reaps the orphans immediately. A slow PID 1 would leave zombies for
+ * seconds, and PostgreSQL refuses to start while its lock file names a process that appears to be
+ * alive. Each server has its own session, so Ctrl-C in the terminal does not reach it.
  */
 public final class ServerProcess {
-    /** For {@code sh -c}; arguments: {@link #places}, then the command. */
+    /**
+     * A script for {@code sh -c} that runs a server under its supervisor. The arguments are {@link
+     * #places}, then the command.
+     */
     public static final String SUPERVISE =
             "echo $$ >\"$1\" && shift && exec setsid tini -s -- sh -c"
                     + " 'echo $$ >\"$1\" && echo $$ >\"$2\" && shift 2 && exec \"$@\"' - \"$@\"";
@@ -31,14 +34,16 @@ public final class ServerProcess {
     private final Path pids;
 
     /**
-     * @param pids the folder of pid files
+     * Creates the launcher.
+     *
+     * @param pids the directory for pid files
      */
     public ServerProcess(RunCgroups cgroups, Path pids) {
         this.cgroups = cgroups;
         this.pids = pids;
     }
 
-    /** Starts a server; the process returned is its supervisor, which ends when the server ends. */
+    /** Starts a server, and returns its supervisor process, which exits when the server does. */
     public Process start(String name, String host, Launch launch, Path log) {
         Cgroup cgroup = cgroups.host(host).create();
         cgroup.thaw();
@@ -72,14 +77,16 @@ public final class ServerProcess {
         return spawn(name, command, launch.environment(), log);
     }
 
-    /** Of a server that has its host's name: where its supervisor, itself and its pid are noted. */
+    /**
+     * Works like {@link #places(String, String)}, for a server that has the same name as its host.
+     */
     public List<String> places(String name) {
         return places(name, name);
     }
 
     /**
-     * Of a server that stands on a host with others: where its supervisor, itself and its pid are
-     * noted.
+     * Returns the files to which process ids are written at a server's start: the supervisors'
+     * cgroup, the host's cgroup, and the server's pid file.
      */
     public List<String> places(String name, String host) {
         return List.of(
@@ -88,7 +95,7 @@ public final class ServerProcess {
                 pids.resolve(name).toString());
     }
 
-    /** Starts the process whose network the entry script joins. */
+    /** Starts the process that holds the network namespace, which the entry script joins. */
     public Process startNetworkHolder(Path log) {
         List<String> command =
                 List.of(
@@ -100,14 +107,19 @@ public final class ServerProcess {
         return spawn("network", command, Map.of(), log);
     }
 
-    /** Sends a signal to a server, wherever it was started from; false when it does not run. */
+    /**
+     * Sends a signal to a server, whichever process started it. Returns false if it is not running.
+     */
     public boolean signal(String name, String host, String signal) {
         Optional<Long> pid = pid(name, host);
         pid.ifPresent(p -> Commands.run("kill", "-" + signal, p.toString()));
         return pid.isPresent();
     }
 
-    /** A server's process id, if it runs: the pid file is believed only while the host holds it. */
+    /**
+     * Returns a server's process id, or empty if it is not running. The pid file is trusted only if
+     * that process is in the host's cgroup.
+     */
     public Optional<Long> pid(String name, String host) {
         try {
             long pid = Long.parseLong(Files.readString(pids.resolve(name)).strip());

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The threads of a process, and the kernel's class for each: proc(5), {@code /proc/PID/task};
- * sched_setscheduler(2). Where a machine does not allow a class, a thread keeps what it has.
+ * Lists a process's threads and sets their scheduling class; see {@code /proc/PID/task} in proc(5),
+ * and sched_setscheduler(2). If the machine does not permit a class, the thread is left unchanged.
  */
 final class Threads {
-    /** The thread that calls. */
+    /** The id that refers to the calling thread. */
     static final int CALLER = 0;
 
     private static final int OTHER = 0;
@@ -37,15 +37,15 @@ final class Threads {
 
     private Threads() {}
 
-    /** One of them, by the name that its process gave it. */
+    /** A thread, with the name that its process gave it. */
     record Thread(int id, String name) {
-        /** Whether it is one of a JVM's compilers. */
+        /** Returns whether this is a JIT compiler thread of a JVM. */
         boolean compiles() {
             return name.startsWith("C1 Compiler") || name.startsWith("C2 Compiler");
         }
     }
 
-    /** Those that a process has now; none where it is gone. */
+    /** Returns the current threads of a process, or an empty list if it has exited. */
     static List<Thread> of(long pid) {
         Path tasks = Path.of("/proc", Long.toString(pid), "task");
         if (!Files.isDirectory(tasks)) {
@@ -63,12 +63,14 @@ final class Threads {
         }
     }
 
-    /** Real-time class of this rank; 0: the usual class. */
+    /**
+     * Moves a thread to the real-time class with the given priority, or to the normal class for 0.
+     */
     static void rank(int thread, int rank) {
         set(thread, rank == 0 ? OTHER : ROUND_ROBIN, rank);
     }
 
-    /** Only when nobody else has anything to do. */
+    /** Moves a thread to the idle class, in which it runs only when a CPU is otherwise free. */
     static void idle(int thread) {
         set(thread, IDLE, 0);
     }
@@ -83,7 +85,10 @@ final class Threads {
         }
     }
 
-    /** The name of what such a folder of proc(5) tells of; empty when it is gone. */
+    /**
+     * Returns the name of the process or thread with the given proc(5) directory, or an empty
+     * string if it has exited.
+     */
     static String name(Path task) {
         try {
             return Files.readString(task.resolve("comm")).strip();

@@ -1,4 +1,4 @@
-/** Hosts made of cgroups, processes in them, and the wires between them. */
+/** Simulates hosts with cgroups, runs processes on them, and controls the network between them. */
 @NullMarked
 package io.pgbaton.lab.host;
 

@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * An overlay, deployed on the cluster that PGBATON_TEST_KUBECONFIG names, whose nodes have the
- * images of {@code ./pgbaton images}. Clients write all the time. The working directory must be the
- * lab module's.
+ * A Kustomize overlay deployed on the Kubernetes cluster that PGBATON_TEST_KUBECONFIG names, with
+ * clients that write continuously. The nodes must have the images from {@code ./pgbaton images},
+ * and the working directory must be the lab module's.
  *
  * @param overlay its directory, relative to the checkout
  */
@@ -87,12 +87,12 @@ record ClusterUnderLoad(String overlay, Kubectl kubectl) {
         kubectl.run("rollout", "status", set, Kubectl.TIMEOUT);
     }
 
-    /** Waits until exactly one pod is labelled as the primary. */
+    /** Waits until exactly one pod is labeled as the primary. */
     Pod primary() {
         return primaryOtherThan("");
     }
 
-    /** Waits until the only pod that is labelled as the primary is not the given one. */
+    /** Waits until exactly one pod is labeled as the primary, and it is not the given one. */
     Pod primaryOtherThan(String old) {
         List<Pod> found = new ArrayList<>();
         Kubectl.await(

@@ -7,12 +7,15 @@ import java.util.List;
 /** Controls the power and the network of the hosts that lab/kubernetes/kube has started. */
 final class Hosts {
 
-    /** The variable that contains the command line of that tool, one word per line. */
+    /**
+     * The environment variable that contains the command line of lab/kubernetes/kube, one argument
+     * per line.
+     */
     static final String COMMAND = "PGBATON_TEST_KUBE";
 
     private Hosts() {}
 
-    /** Runs a command of the tool, such as {@code kill node-1}, and returns its output. */
+    /** Runs a lab/kubernetes/kube command, such as {@code kill node-1}, and returns its output. */
     static String kube(String... words) {
         List<String> all = new ArrayList<>(System.getenv(COMMAND).lines().toList());
         all.addAll(List.of(words));

@@ -18,10 +18,10 @@ record Kubectl(String namespace) {
     static final Duration PATIENCE = Duration.ofMinutes(10);
     static final String TIMEOUT = "--timeout=" + PATIENCE.toSeconds() + "s";
 
-    /** Each call of kubectl takes CPU time from the cluster. */
+    /** The poll interval. It is long because each kubectl call takes CPU time from the cluster. */
     private static final Duration POLL = Duration.ofMillis(500);
 
-    /** A pod, as far as the tests need it. */
+    /** The attributes of a pod that the tests need. */
     record Pod(String name, String node, String address, boolean ready) {}
 
     /** Waits for a condition. A command that fails counts as "not yet". */
@@ -42,7 +42,7 @@ record Kubectl(String namespace) {
                 });
     }
 
-    /** Returns the command's output. */
+    /** Runs kubectl with the given arguments, and returns its output. */
     String run(String... words) {
         List<String> all =
                 new ArrayList<>(

@@ -2,7 +2,10 @@ package io.pgbaton.lab.load;
 
 import java.util.Arrays;
 
-/** The ids that were acknowledged on one connection, each with its monotonic time; append-only. */
+/**
+ * An append-only record of the ids acknowledged on one connection, each with its {@code
+ * System.nanoTime()}.
+ */
 final class Acknowledgements {
     private long[] ids = new long[1024];
     private long[] times = new long[1024];

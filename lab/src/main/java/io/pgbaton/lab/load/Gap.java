@@ -3,20 +3,21 @@ package io.pgbaton.lab.load;
 import java.time.Duration;
 import java.util.Arrays;
 
-/** The longest time without an acknowledgement. */
+/** Computes the write gap: the longest time without an acknowledgment. */
 final class Gap {
 
     private Gap() {}
 
     /**
-     * The longest stretch between neighbours, the window's ends included.
+     * Returns the longest interval between consecutive times, counting the start and end of the
+     * window as times.
      *
-     * @param times monotonic times, any order
-     * @param from the window's begin; earlier times are passed over
-     * @param to the window's end; later times are passed over
+     * @param times monotonic times, in any order
+     * @param from the start of the window; earlier times are ignored
+     * @param to the end of the window; later times are ignored
      */
     static Duration longest(long[] times, long from, long to) {
-        // Differences only: monotonic times may wrap around.
+        // Compare only differences, because monotonic times may wrap around.
         long window = to - from;
         long[] within =
                 Arrays.stream(times)

@@ -18,9 +18,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
 /**
- * Clients that write all the time: N connections, single-row inserts of unique ids with autocommit,
- * at a steady rate together. On an error a client reconnects at once; an insert whose outcome is
- * unknown never counts as acknowledged.
+ * A write load: several connections insert single rows with unique ids in autocommit mode, at a
+ * constant total rate. A client reconnects immediately after an error. An insert with an unknown
+ * outcome never counts as acknowledged.
  */
 public final class LoadClient implements AutoCloseable {
     /** The table that the clients write into. */
@@ -42,14 +42,14 @@ public final class LoadClient implements AutoCloseable {
     private LoadClient(Connector connector, int connections, int perSecond) {
         this.connector = connector;
         this.interval = Duration.ofSeconds(1).toNanos() * connections / perSecond;
-        // Unique among all runs on one cluster, which all write into one table.
+        // Ids must be unique across all loads on one cluster, because they share the table.
         this.nextId = new AtomicLong(System.currentTimeMillis() << 20);
     }
 
     /**
-     * Makes the table where it is missing, starts the clients and waits until each has written.
+     * Creates the table if necessary, starts the clients, and waits until each has written.
      *
-     * @param perSecond inserts a second, all connections together
+     * @param perSecond the total inserts per second over all connections
      */
     public static LoadClient start(Connector connector, int connections, int perSecond) {
         LoadClient client = new LoadClient(connector, connections, perSecond);
@@ -77,15 +77,15 @@ public final class LoadClient implements AutoCloseable {
         return client;
     }
 
-    /** Inserts acknowledged so far. */
+    /** Returns the number of inserts acknowledged so far. */
     public long acknowledgedCount() {
         return acknowledged.stream().mapToLong(Acknowledgements::count).sum();
     }
 
     /**
-     * What was noticed from a moment on.
+     * Returns the clients' statistics.
      *
-     * @param sinceNanos the begin of the window in which gaps count ({@link System#nanoTime})
+     * @param sinceNanos the {@link System#nanoTime} from which write gaps are measured
      */
     public LoadReport report(long sinceNanos) {
         long now = System.nanoTime();
@@ -106,22 +106,31 @@ public final class LoadClient implements AutoCloseable {
                 new TreeMap<>(errors));
     }
 
-    /** How many acknowledged ids a node does not have: lost writes. Stop the clients first. */
+    /**
+     * Returns the number of lost writes: acknowledged ids that a node does not have. Stop the
+     * clients first.
+     */
     public long missingOn(Connection node) throws SQLException {
         return lostOn(node).size();
     }
 
-    /** The acknowledged ids that a node does not have, ascending. Stop the clients first. */
+    /**
+     * Returns the acknowledged ids that a node does not have, in ascending order. Stop the clients
+     * first.
+     */
     public List<Long> lostOn(Connection node) throws SQLException {
         return missing(node, acknowledgedIds());
     }
 
-    /** The ids whose insert was acknowledged so far, in no order. */
+    /** Returns the ids acknowledged so far, in no particular order. */
     public long[] acknowledgedIds() {
         return acknowledged.stream().flatMapToLong(mine -> LongStream.of(mine.ids())).toArray();
     }
 
-    /** Those of the ids that a node does not have, ascending; whichever clients wrote them. */
+    /**
+     * Returns those of the given ids that a node does not have, in ascending order. The ids may
+     * come from any load.
+     */
     public static List<Long> missing(Connection node, long[] acknowledgedIds) throws SQLException {
         Object[] ids = LongStream.of(acknowledgedIds).boxed().toArray();
         try (PreparedStatement select =
@@ -141,7 +150,7 @@ public final class LoadClient implements AutoCloseable {
         }
     }
 
-    /** Stops the clients and waits for them. */
+    /** Stops the clients and waits for their threads to exit. */
     public void stop() {
         stopping = true;
         threads.forEach(LockSupport::unpark);
@@ -185,12 +194,14 @@ public final class LoadClient implements AutoCloseable {
         }
     }
 
-    /** Writes until an error; a failed insert is told here, so that only connects fail above. */
+    /**
+     * Writes until an error occurs. A failed insert is counted here, so that the caller sees only
+     * connection failures.
+     */
     private long writeOn(Connection connection, Acknowledgements mine, long first) {
         long due = first;
-        // Clients are elsewhere: an answer is noticed when it comes. A login takes long and does
-        // not
-        // go before others.
+        // Real clients have their own hosts and see a response at once, so raise the priority.
+        // Logins take long and keep the normal one.
         Priority.AWAITED.take();
         try (PreparedStatement insert =
                 connection.prepareStatement("INSERT INTO " + TABLE + " (id) VALUES (?)")) {
@@ -200,7 +211,7 @@ public final class LoadClient implements AutoCloseable {
                     LockSupport.parkNanos(wait);
                     continue;
                 }
-                // After a stall the clients go on at their rate, they do not catch up.
+                // After a stall, continue at the normal rate instead of catching up.
                 due = Math.max(due + interval, System.nanoTime());
                 long id = nextId.getAndIncrement();
                 insert.setLong(1, id);

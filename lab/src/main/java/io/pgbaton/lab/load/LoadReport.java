@@ -6,15 +6,16 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * What the clients noticed.
+ * The statistics of a write load.
  *
- * @param connections how many clients wrote
- * @param acknowledged inserts that were acknowledged, from the start on
- * @param failedStatements inserts that ended in an error (their outcome is unknown)
- * @param failedConnects connects that failed
- * @param writeGap the longest time without an acknowledgement on any connection
- * @param worstConnectionGap the longest time that a single connection went without one
- * @param errors how often each error was seen
+ * @param connections the number of clients
+ * @param acknowledged the number of acknowledged inserts since the start
+ * @param failedStatements the number of inserts that ended in an error, and so have an unknown
+ *     outcome
+ * @param failedConnects the number of failed connection attempts
+ * @param writeGap the longest time in which no connection received an acknowledgment
+ * @param worstConnectionGap the longest time in which a single connection received none
+ * @param errors the number of occurrences of each error
  */
 public record LoadReport(
         int connections,
@@ -29,7 +30,7 @@ public record LoadReport(
         errors = Map.copyOf(errors);
     }
 
-    /** Of these clients and others together; the gaps are those of whoever waited longer. */
+    /** Combines two reports. Counts are added, and the longer of each gap is kept. */
     public LoadReport and(LoadReport other) {
         Map<String, Integer> all = new HashMap<>(errors);
         other.errors.forEach((error, times) -> all.merge(error, times, Integer::sum));
@@ -43,12 +44,12 @@ public record LoadReport(
                 all);
     }
 
-    /** Whether no client saw an error. */
+    /** Returns whether no client saw an error. */
     public boolean flawless() {
         return failedStatements + failedConnects == 0;
     }
 
-    /** For a person: how long clients waited, and what failed. */
+    /** Returns a one-line summary of how long the clients waited and what failed. */
     public String sentence() {
         return "clients waited for %d ms at most; %d statements and %d connects failed%s"
                 .formatted(

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 public final class Pgbench implements AutoCloseable {
     public static final int CLIENTS = 8;
 
-    /** About 150 MB of data. */
+    /** The scale factor, which gives about 150 MB of data. */
     public static final int SCALE = 10;
 
     private static final int WARM_UP_SECONDS = 10;

@@ -1,4 +1,4 @@
-/** The client that writes all the time and counts what it notices. */
+/** Clients that write continuously and record errors, write gaps and lost writes. */
 @NullMarked
 package io.pgbaton.lab.load;
 

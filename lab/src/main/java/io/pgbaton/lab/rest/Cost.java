@@ -3,16 +3,17 @@ package io.pgbaton.lab.rest;
 import java.util.List;
 
 /**
- * What a part of a lab costs.
+ * The resource usage of one component of a lab.
  *
- * @param part health-monitor, etcd, PostgreSQL...
- * @param corePercent processor time, in per cent of one core
- * @param memory MiB; a page that several processes share counts in part for each (Pss)
- * @param largest MiB: the most that any one of its processes has ever had resident (RSS)
+ * @param part the component's name, such as health-monitor, etcd or PostgreSQL
+ * @param corePercent CPU usage in percent of one core
+ * @param memory the proportional set size (PSS) in MiB, in which shared pages are divided among
+ *     their users
+ * @param largest the highest peak resident set size (RSS) of any of its processes, in MiB
  */
 public record Cost(String part, double corePercent, double memory, double largest) {
 
-    /** Several parts taken as one. */
+    /** Returns the combined usage of several components. */
     static Cost together(String name, List<Cost> parts) {
         return new Cost(
                 name,
@@ -21,7 +22,10 @@ public record Cost(String part, double corePercent, double memory, double larges
                 parts.stream().mapToDouble(Cost::largest).max().orElse(0));
     }
 
-    /** What each of so many clusters has added to what it was before. */
+    /**
+     * Returns the increase over an earlier measurement, divided by the number of clusters added
+     * since.
+     */
     Cost addedByEach(int clusters, Cost before) {
         return new Cost(
                 part,

@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Servers of one kind, which are counted together.
+ * All servers of one kind, whose resource usage is measured together.
  *
- * @param name health-monitor, etcd, PostgreSQL...
- * @param hosts what holds the processes of each of their hosts
+ * @param name the component's name, such as health-monitor, etcd or PostgreSQL
+ * @param hosts the cgroups of their hosts
  */
 record Part(String name, List<Cgroup> hosts) {
 
-    /** All that they have used so far. */
+    /** Returns the total CPU time that the servers have used. */
     Duration processorTime() {
         return hosts.stream().map(Cgroup::processorTime).reduce(Duration.ZERO, Duration::plus);
     }
 
     /**
-     * What they cost, with the memory that they have now.
+     * Returns the servers' CPU usage over a time window, and their current memory usage.
      *
-     * @param used the processor time of a window
+     * @param used the CPU time used during the window
      */
     Cost cost(Duration used, Duration window) {
         List<ProcessMemory> processes =

@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * What a lab costs while nothing happens.
+ * The resource usage of an idle lab.
  *
- * @param clusters how many pgbaton looks after
- * @param costs one for each part, and one for all of pgbaton's services
- * @param moved the clusters whose primary changed meanwhile; none, or it was no rest
+ * @param clusters the number of clusters that pgbaton manages
+ * @param costs the usage of each component, and the total for pgbaton's services
+ * @param moved the clusters whose primary changed during the measurement; it is valid only if there
+ *     are none
  */
 public record Rest(int clusters, List<Cost> costs, List<String> moved) {
 
@@ -17,7 +18,7 @@ public record Rest(int clusters, List<Cost> costs, List<String> moved) {
         moved = List.copyOf(moved);
     }
 
-    /** What each cluster costs that has come since. */
+    /** Returns the resource usage of each cluster added since an earlier measurement. */
     public List<Cost> eachFurther(Rest before) {
         int more = clusters - before.clusters;
         return IntStream.range(0, costs.size())

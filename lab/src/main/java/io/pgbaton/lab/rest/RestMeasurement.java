@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Measures what each part of a lab costs while nothing happens. */
+/** Measures the resource usage of each component of an idle lab. */
 public final class RestMeasurement {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration LOOK = Duration.ofSeconds(1);
 
     /**
-     * For so long JVMs go on compiling after a start, and after they got more to do. A service that
-     * runs for days has that behind it.
+     * The time for which JVMs keep compiling after they start or get more work. A long-running
+     * service is past that phase.
      */
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
@@ -36,11 +36,13 @@ public final class RestMeasurement {
     private final EtcdJsonClient etcd;
     private final RunCgroups cgroups;
 
-    /** Of each cluster, how many it has. */
+    /** The number of standbys, by cluster. */
     private final Map<String, Integer> standbys = new LinkedHashMap<>();
 
     /**
-     * @param further the clusters beside the lab's own
+     * Creates the measurement.
+     *
+     * @param further the clusters in addition to the lab's main one
      */
     public RestMeasurement(Lab lab, List<SmallCluster> further) {
         this.lab = lab;
@@ -51,7 +53,7 @@ public final class RestMeasurement {
         further.forEach(cluster -> standbys.put(cluster.name(), cluster.nodes().size() - 1));
     }
 
-    /** Waits until nothing happens, and measures for a minute. */
+    /** Waits until the lab is idle, and then measures for a minute. */
     public Rest take() {
         awaitRest();
         pass(SETTLING);
@@ -73,7 +75,10 @@ public final class RestMeasurement {
         return new Rest(1 + further.size(), costs, moved(epochs));
     }
 
-    /** Every cluster is adopted, with all its standbys, and nobody is changing anything. */
+    /**
+     * Waits until every cluster is adopted, has all standbys as voters, and has no change in
+     * progress.
+     */
     private void awaitRest() {
         Map<String, Integer> busy = new LinkedHashMap<>(standbys);
         Await.until(
@@ -96,7 +101,7 @@ public final class RestMeasurement {
                         .isEmpty();
     }
 
-    /** Of each cluster; 0 where etcd does not tell. */
+    /** Returns each cluster's epoch, or 0 if it cannot be read from etcd. */
     private Map<String, Long> epochs() {
         Map<String, Long> epochs = new LinkedHashMap<>();
         for (String cluster : standbys.keySet()) {

@@ -1,4 +1,4 @@
-/** What the parts of a lab cost while nothing happens, with one cluster or with many. */
+/** Measures the idle resource usage of a lab's components, with one cluster or many. */
 @NullMarked
 package io.pgbaton.lab.rest;
 

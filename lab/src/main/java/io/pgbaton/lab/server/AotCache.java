@@ -12,25 +12,31 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What a JVM learned in a training run (JEP 483, 514): its next start takes half the CPU. The JVM
- * itself checks that a cache fits its class path, and goes without when it does not.
+ * A JVM's ahead-of-time (AOT) cache from a training run (JEP 483, 514), which halves the CPU time
+ * of later starts. The JVM checks that a cache matches its class path, and ignores it otherwise.
  *
- * @param file the cache; made when a recording JVM ends in good order
- * @param recording where this run's recording JVM writes
+ * @param file the cache file, created when a recording JVM exits cleanly
+ * @param recording the file to which this run's recording JVM writes
  */
 public record AotCache(Path file, Path recording) {
     private static final Path FOLDER = RunFolder.DATA.resolve("aot");
 
     /**
-     * @param name tells programs apart
-     * @param jars the folders of its class path; a change of any jar makes another cache
+     * Returns the cache for a program.
+     *
+     * @param name the program's name
+     * @param jars the directories of its class path; changing any jar selects a new cache
      */
     static AotCache of(String name, List<Path> jars, RunFolder run) {
-        // Each checkout has its own, so that a newer build replaces what its elder learned.
+        // Each checkout has its own directory, in which a new build's cache replaces the previous
+        // one.
         return in(FOLDER.resolve(Integer.toHexString(jars.hashCode())), name, jars, run);
     }
 
-    /** The cache in a folder that has no other: {@link #keep} removes all else there. */
+    /**
+     * Returns the cache in a directory that holds no other cache, because {@link #keep} deletes all
+     * other files there.
+     */
     static AotCache in(Path folder, String name, List<Path> jars, RunFolder run) {
         int key = jars.stream().mapToInt(AotCache::fingerprint).reduce(17, (a, b) -> 31 * a + b);
         String stem = name + "-" + Integer.toHexString(key);
@@ -42,7 +48,10 @@ public record AotCache(Path file, Path recording) {
         return Files.exists(file);
     }
 
-    /** JVM options: use the cache where there is one, else record one if this is the run for it. */
+    /**
+     * Returns the JVM options that use the cache if it exists, or otherwise record it if {@code
+     * trains} is true.
+     */
     List<String> options(boolean trains) {
         if (ready()) {
             return List.of("-XX:AOTCache=" + file, "-Xlog:aot=off", "-Xlog:cds=off");
@@ -58,19 +67,19 @@ public record AotCache(Path file, Path recording) {
         return List.of("-XX:AOTCacheOutput=" + recording, "-Xlog:aot=off", "-Xlog:cds=off");
     }
 
-    /** Takes over what a recording JVM left when it ended, if it left anything. */
+    /** Installs the recording of a JVM that has exited as the cache, if there is a recording. */
     void keep() {
         try {
             Files.move(recording, file);
             remove(file.resolveSibling("."), path -> !path.normalize().equals(file));
         } catch (NoSuchFileException e) {
-            // It did not end in good order; the next run tries again.
+            // The JVM did not exit cleanly; the next run records again.
         } catch (IOException e) {
             throw new LabFailure("cannot keep " + file, "Is the disk full?", e);
         }
     }
 
-    /** Removes what recording JVMs of a run left half-written. */
+    /** Deletes a run's incomplete recordings. */
     public static void tidy(RunFolder run) {
         remove(FOLDER, path -> path.getFileName().toString().contains("." + run.name() + ".new"));
     }

@@ -10,13 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A repository of pgBackRest or WAL-G, as a share that all hosts have mounted, with what its users
- * need: configuration files, certificates, and the script that nodes archive with. A lab has one
- * where its folder is there.
+ * A pgBackRest or WAL-G repository, as on a share that all hosts have mounted. Also provides its
+ * configuration files, certificates, and the nodes' archiving script. A lab has a repository if
+ * this directory exists.
  */
 public record ArchiveRepository(RunFolder run) {
 
-    /** The certificate's name that the nodes' pgBackRest servers let in. */
+    /** The common name of the client certificate that the nodes' pgBackRest servers accept. */
     private static final String CLIENT = "pgbaton";
 
     private static final String CERTIFICATES =
@@ -36,7 +36,7 @@ public record ArchiveRepository(RunFolder run) {
             """
                     .formatted(CLIENT, S3Server.ADDRESS);
 
-    /** What every host says of the repository. */
+    /** The pgBackRest settings that all hosts have in common. */
     private static final String SHARED =
             """
             [global]
@@ -63,9 +63,9 @@ public record ArchiveRepository(RunFolder run) {
     private static final String WAL_G = "wal-g.json";
 
     /**
-     * Makes it, empty.
+     * Creates an empty repository for pgBackRest.
      *
-     * @param s3 whether it is in the bucket of the lab's S3 server, not in a folder
+     * @param s3 whether to store it in the bucket of the lab's S3 server instead of a directory
      */
     public void create(boolean s3) {
         run.make(folder());
@@ -83,7 +83,7 @@ public record ArchiveRepository(RunFolder run) {
         writeScript();
     }
 
-    /** Makes an empty repository for WAL-G. */
+    /** Creates an empty repository for WAL-G. */
     public void createForWalG() {
         run.make(folder());
         run.make(files());
@@ -110,15 +110,17 @@ public record ArchiveRepository(RunFolder run) {
         Commands.run("chmod", "755", folder().resolve("pgbaton-archive").toString());
     }
 
-    /** Whether this lab has one. */
+    /** Returns whether this lab has a repository. */
     public boolean there() {
         return Files.isDirectory(folder());
     }
 
     /**
-     * What a node's postgresql.conf has for it; nothing where there is none.
+     * Returns the archiving settings for a node's postgresql.conf, or an empty string if there is
+     * no repository.
      *
-     * @param side what tells the node's side of a major upgrade from the first one; not with WAL-G
+     * @param side the stanza suffix for the new side of a major upgrade, otherwise empty; not
+     *     supported with WAL-G
      */
     String settings(String side) {
         return there()
@@ -139,7 +141,10 @@ public record ArchiveRepository(RunFolder run) {
         return "wal-g --config=" + folder().resolve(WAL_G) + " wal-push";
     }
 
-    /** What a node's pg_hba.conf has for it: WAL-G copies over the replication protocol. */
+    /**
+     * Returns the pg_hba.conf line for WAL-G, which copies over the replication protocol, or an
+     * empty string without WAL-G.
+     */
     String access() {
         return walG()
                 ? "host replication %s 127.0.0.0/8 scram-sha-256%n"
@@ -148,9 +153,9 @@ public record ArchiveRepository(RunFolder run) {
     }
 
     /**
-     * The cluster file's section; nothing where there is none.
+     * Returns the backup section of the cluster file, or an empty string if there is no repository.
      *
-     * @param schedule as in crontab(5)
+     * @param schedule the backup schedule, in crontab(5) format
      */
     public String section(String schedule) {
         return there()
@@ -162,17 +167,17 @@ public record ArchiveRepository(RunFolder run) {
                 : "";
     }
 
-    /** Where the repository's files are. */
+    /** Returns the directory of the repository's files. */
     public Path files() {
         return folder().resolve("repository");
     }
 
-    /** What has signed its certificates. */
+    /** Returns the certificate of the CA that signed the repository's certificates. */
     Path authority() {
         return folder().resolve("ca.crt");
     }
 
-    /** Good for the nodes, and for the S3 server. */
+    /** Returns the server certificate, which is valid for the nodes and the S3 server. */
     Path certificate() {
         return folder().resolve("nodes.crt");
     }

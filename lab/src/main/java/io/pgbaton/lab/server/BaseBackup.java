@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes a dead node a standby again, from a fresh base backup, as an operator would by hand. The
- * backup brings the primary's settings with it, the promise among them; what must differ on a
- * standby is written after it, where the last word counts.
+ * Rebuilds a stopped node as a standby from a new base backup, as an operator would manually. The
+ * backup includes the primary's settings, among them its promise. The standby's own settings are
+ * appended, and so override them.
  */
 final class BaseBackup {
 
@@ -32,7 +32,7 @@ final class BaseBackup {
                 List.of(
                         "env",
                         "PGPASSFILE=" + node.secrets().passFile(),
-                        // libpq looks for certificates there, and fails where it may not look.
+                        // libpq searches HOME for certificates, and fails if it is not accessible.
                         "HOME=/var/lib/postgresql",
                         node.programs() + "pg_basebackup",
                         "--pgdata=" + data,
@@ -60,7 +60,10 @@ final class BaseBackup {
         }
     }
 
-    /** The slot that pgbaton keeps for the node in its newest epoch, if it has one. */
+    /**
+     * Returns the replication slot that pgbaton keeps for the node in the latest epoch, if there is
+     * one.
+     */
     private static Optional<String> slot(PostgresServer node, PostgresServer from) {
         try (Connection connection = from.connect(Role.CONTROL, "postgres");
                 PreparedStatement select =

@@ -16,16 +16,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The certificates of a run, where it has any: an authority of its own, and for each host one that
- * is good for its name and addresses, as a server's and as a client's. All are PEM files; the keys
- * are the postgres user's.
+ * The TLS certificates of a run: a private CA, and for each host a server and client certificate
+ * for its name and addresses. All are PEM files, and the postgres user owns the keys.
  */
 public record Certificates(RunFolder run) {
 
-    /** Whose certificate the pgbaton command shows, and the lab itself. */
+    /** The name of the certificate that the pgbaton command and the lab itself present. */
     public static final String COMMAND = "pgbaton";
 
-    /** How long a certificate is usually good for. */
+    /** The default validity period of a certificate. */
     public static final Duration LIFE = Duration.ofDays(30);
 
     private static final String AUTHORITY = "authority";
@@ -50,9 +49,10 @@ public record Certificates(RunFolder run) {
             """;
 
     /**
-     * Makes the authority, and the command's certificate; each host's is {@link #issue issued}.
+     * Creates the CA and the pgbaton command's certificate. Host certificates are created with
+     * {@link #issue}.
      *
-     * @param nodes whether PostgreSQL and PgBouncer use theirs
+     * @param nodes whether PostgreSQL and PgBouncer use TLS
      */
     public void create(boolean nodes) {
         run.make(folder());
@@ -64,15 +64,15 @@ public record Certificates(RunFolder run) {
     }
 
     /**
-     * Signs a certificate, in the place of the one that was there.
+     * Issues a certificate, replacing any existing one.
      *
-     * @param name of the host or client
-     * @param more names and addresses that it is good for
-     * @param life from now on; a negative one has ended
+     * @param name the name of the host or client
+     * @param more additional names and addresses for which it is valid
+     * @param life the remaining validity; a negative value creates an expired certificate
      */
     public void issue(String name, Collection<String> more, Duration life) {
-        // Whom one of this machine's hosts connects to sees this address, and etcd's members look
-        // at it.
+        // All connections between the lab's hosts come from 127.0.0.1, and etcd members check the
+        // source address.
         StringBuilder names = new StringBuilder("DNS:" + name + ", IP:127.0.0.1");
         more.forEach(
                 other ->
@@ -91,7 +91,7 @@ public record Certificates(RunFolder run) {
                         key(AUTHORITY).toString()));
     }
 
-    /** Each file is replaced whole, the key first. */
+    /** Creates a key and a certificate. Each file is replaced atomically, the key first. */
     private void sign(String name, String names, Duration life, List<String> how) {
         Path settings = folder().resolve(name + ".cnf");
         Path newKey = folder().resolve(name + ".key.new");
@@ -126,12 +126,12 @@ public record Certificates(RunFolder run) {
         Commands.run("mv", newCertificate.toString(), certificate(name).toString());
     }
 
-    /** Whether this run has any. */
+    /** Returns whether this run has certificates. */
     public boolean made() {
         return Files.exists(authority());
     }
 
-    /** Whether PostgreSQL and PgBouncer let encrypted connections in only. */
+    /** Returns whether PostgreSQL and PgBouncer accept only encrypted connections. */
     boolean usedByNodes() {
         return Files.exists(nodes());
     }
@@ -140,22 +140,22 @@ public record Certificates(RunFolder run) {
         return folder().resolve("nodes");
     }
 
-    /** What has signed all others. */
+    /** Returns the CA certificate. */
     public Path authority() {
         return certificate(AUTHORITY);
     }
 
-    /** The certificate of a host. */
+    /** Returns the certificate file of a host. */
     public Path certificate(String host) {
         return folder().resolve(host + ".crt");
     }
 
-    /** The private key of a host, in PKCS#8. */
+    /** Returns the private key file of a host, in PKCS#8 format. */
     public Path key(String host) {
         return folder().resolve(host + ".key");
     }
 
-    /** What a host has as a client. */
+    /** Returns the TLS files that a host uses as a client. */
     public TlsFiles files(String host) {
         return new TlsFiles(authority(), certificate(host), key(host));
     }

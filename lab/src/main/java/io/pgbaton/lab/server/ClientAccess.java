@@ -8,14 +8,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * How clients get into the etcd, the Kafka and the services of a run that has certificates; nothing
- * of this is needed where it has none.
+ * The settings with which clients authenticate to etcd, Kafka and pgbaton's services in a lab with
+ * TLS. A lab without TLS needs no authentication.
  */
 public record ClientAccess(RunFolder run) {
 
     static final String KAFKA_USER = "pgbaton";
 
-    /** The environment of a service on a host. */
+    /** Returns the environment variables for a service on the given host. */
     Map<String, String> service(String host) {
         Map<String, String> environment = new LinkedHashMap<>(etcd(host));
         if (certificates().made()) {
@@ -32,7 +32,7 @@ public record ClientAccess(RunFolder run) {
         return environment;
     }
 
-    /** The environment of the pgbaton command. */
+    /** Returns the environment variables for the pgbaton command. */
     public Map<String, String> command() {
         Map<String, String> environment = new LinkedHashMap<>(etcd(Certificates.COMMAND));
         String scheme = certificates().made() ? "https://" : "";
@@ -50,7 +50,7 @@ public record ClientAccess(RunFolder run) {
         return environment;
     }
 
-    /** The settings of Kafka's clients, besides where it is. */
+    /** Returns the security settings for Kafka clients. */
     public Map<String, String> kafka() {
         if (!certificates().made()) {
             return Map.of();
@@ -68,7 +68,7 @@ public record ClientAccess(RunFolder run) {
                 certificates().authority().toString());
     }
 
-    /** Writes them for the pgbaton command. */
+    /** Writes the Kafka client settings to a file for the pgbaton command. */
     void writeKafkaFile() {
         Secrets.writePrivately(
                 run.secrets().resolve("kafka.properties"),
@@ -78,7 +78,7 @@ public record ClientAccess(RunFolder run) {
                 false);
     }
 
-    /** A line for Java's login, with Kafka's user and password in it. */
+    /** Returns a JAAS login configuration with the Kafka user and password filled in. */
     String login(String words) {
         return "org.apache.kafka.common.security.plain.PlainLoginModule required "
                 + words.formatted(KAFKA_USER, Secrets.read(new Secrets(run).kafkaFile()))

@@ -10,40 +10,44 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The JVM that runs {@code pgbaton node prepare} on the lab's hosts. An old primary is back as soon
- * as that is done, so it starts with what a JVM before it has learned. So does {@code ./pgbaton}
- * when it runs the command.
+ * The JVM that runs the pgbaton command, such as {@code pgbaton node prepare}, on the lab's hosts.
+ * It uses an AOT cache, because an old primary cannot rejoin until that command finishes. {@code
+ * ./pgbaton} uses the same cache when it runs the command.
  *
- * @param checkout where the command is built
+ * @param checkout the checkout in which the command is built
  */
 public record CommandJvm(Path checkout, RunFolder run) {
     private static final String MAIN = "io.pgbaton.cli.Main";
 
-    /** Where inside.sh shows it to every user, whoever may enter the checkout. */
+    /**
+     * The path at which inside.sh exposes the build output to all users, including those who cannot
+     * access the checkout.
+     */
     private static final Path SHOWN = Path.of("/var/lib/pgbaton-command/target");
 
-    /** The words in front of the command's own. */
+    /** Returns the command line that precedes the pgbaton command's own arguments. */
     public List<String> words() {
         return words(built() ? cache().options(false) : List.of());
     }
 
-    /** Whether nothing was learned yet. */
+    /** Returns whether the command is built but has no AOT cache yet. */
     public boolean recording() {
         return built() && !cache().ready();
     }
 
     /**
-     * Has it learn, where nothing was learned yet, by preparing a node that has no data.
+     * Records the AOT cache if it is missing, by running {@code node prepare} on a dummy data
+     * directory.
      *
-     * @param etcd the endpoints of one that knows a cluster
-     * @param node one of its nodes
+     * @param etcd the endpoints of an etcd that manages a cluster
+     * @param node one of that cluster's nodes
      */
     public void learn(String etcd, String node) {
         if (!recording()) {
             return;
         }
         Path data = run.make(run.of("learning").resolve("data"));
-        // Without a word from etcd it would wait for ever.
+        // The command would wait forever if etcd did not respond.
         List<String> command = new ArrayList<>(List.of("timeout", "--signal=KILL", "60"));
         command.addAll(words(cache().options(true)));
         command.addAll(
@@ -61,7 +65,7 @@ public record CommandJvm(Path checkout, RunFolder run) {
             Commands.run(command.toArray(String[]::new));
             cache().keep();
         } catch (IOException | LabFailure e) {
-            // Then without: the next lab's nodes come back as slowly as this one's.
+            // Continue without a cache; the next lab's nodes restart as slowly as this one's.
         }
     }
 
@@ -78,7 +82,7 @@ public record CommandJvm(Path checkout, RunFolder run) {
                         "--sun-misc-unsafe-memory-access=allow",
                         "--enable-native-access=ALL-UNNAMED"));
         words.addAll(options);
-        // Jars only: a JVM learns nothing of classes in a folder.
+        // Use only jars: an AOT cache cannot include classes from a directory.
         words.addAll(List.of("-cp", target + "/*:" + target + "/lib/*", MAIN));
         return words;
     }

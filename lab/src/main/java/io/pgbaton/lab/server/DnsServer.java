@@ -62,7 +62,7 @@ public final class DnsServer implements AutoCloseable {
 
     private DnsServer() {}
 
-    /** Starts the name servers, given the host at each address. */
+    /** Starts the name servers, with a record for each of the given hosts. */
     public static DnsServer start(RunFolder run, Map<String, String> hostsByAddress) {
         DnsServer dns = new DnsServer();
         hostsByAddress.forEach((address, host) -> dns.resolve(host, address));

@@ -12,13 +12,16 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Cheap looks at endpoints: is it free, is it open, what does it answer. */
+/**
+ * Lightweight checks of network endpoints: whether a port is free or open, and what an HTTP GET
+ * returns.
+ */
 public final class Endpoints {
     private static final int PATIENCE_MS = 800;
 
     private Endpoints() {}
 
-    /** Whether this address and port can be listened on. */
+    /** Returns whether a server could listen on this address and port. */
     public static boolean free(InetSocketAddress endpoint) {
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);
@@ -29,7 +32,7 @@ public final class Endpoints {
         }
     }
 
-    /** Whether something accepts connections there. */
+    /** Returns whether the endpoint accepts TCP connections. */
     static boolean open(InetSocketAddress endpoint) {
         try (Socket socket = new Socket()) {
             socket.connect(endpoint, PATIENCE_MS);
@@ -39,7 +42,7 @@ public final class Endpoints {
         }
     }
 
-    /** The body of a GET, if it is answered with 200. */
+    /** Returns the response body of an HTTP GET, or empty unless the status is 200. */
     public static Optional<String> get(InetSocketAddress endpoint, String path) {
         return get(
                 "http://%s:%d%s".formatted(endpoint.getHostString(), endpoint.getPort(), path),
@@ -47,9 +50,9 @@ public final class Endpoints {
     }
 
     /**
-     * The body of a GET of this URL, if it is answered with 200.
+     * Returns the response body of a GET request for a URL, or empty unless the status is 200.
      *
-     * @param tls for {@code https}
+     * @param tls the TLS context for {@code https} URLs
      */
     static Optional<String> get(String url, @Nullable SSLContext tls) {
         try {

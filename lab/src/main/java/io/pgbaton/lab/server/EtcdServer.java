@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 /**
  * An etcd member.
  *
- * @param name etcd1...
- * @param host its own name, or a database host where it is colocated
+ * @param name the member's name, such as etcd1
+ * @param host the same as its name, or a database host if it is colocated
  * @param address its host's address
- * @param members all members, by name and address
- * @param roundTrip how many milliseconds they are apart
+ * @param members the names and addresses of all members
+ * @param roundTrip the round-trip time between members, in milliseconds
  */
 public record EtcdServer(
         String name,
@@ -26,7 +26,7 @@ public record EtcdServer(
         RunFolder run)
         implements Server {
 
-    /** A member as its peers know it. */
+    /** The name and address by which a member's peers know it. */
     public record Member(String name, String address) {
         String peer(String scheme) {
             return name + "=" + scheme + "://" + address + ":2380";
@@ -42,7 +42,7 @@ public record EtcdServer(
         return List.of(client(), new InetSocketAddress(address, 2380));
     }
 
-    /** Where clients connect. */
+    /** Returns the address for client connections. */
     public InetSocketAddress client() {
         return new InetSocketAddress(address, 2379);
     }
@@ -72,20 +72,20 @@ public record EtcdServer(
                                 "--initial-cluster-token=" + run.name(),
                                 "--heartbeat-interval=" + heartbeat(),
                                 "--election-timeout=" + 10 * heartbeat(),
-                                // Its database file is synced less often than each 100 ms: what a
-                                // commit waits for, and what survives a crash, is its log.
+                                // Sync the database file less often than the default 100 ms.
+                                // Commits and crash recovery depend only on etcd's write-ahead log.
                                 "--backend-batch-interval=1s",
                                 "--log-level=warn"));
         if (certificates().made()) {
             command.addAll(tls(""));
             command.addAll(tls("peer-"));
-            // On loopback all members call from the same address.
+            // On loopback, all members connect from the same address.
             command.add("--experimental-peer-skip-client-san-verification");
         }
         return Launch.asRoot(command).with(Priority.AWAITED);
     }
 
-    /** Both sides of a connection show a certificate. */
+    /** Returns the options for mutual TLS. */
     private List<String> tls(String whose) {
         return List.of(
                 "--" + whose + "trusted-ca-file=" + certificates().authority(),
@@ -94,14 +94,14 @@ public record EtcdServer(
                 "--" + whose + "client-cert-auth");
     }
 
-    /** Where clients connect, as they are told. */
+    /** Returns the URL that is advertised to clients. */
     public String clientUrl() {
         return scheme() + "://" + address + ":2379";
     }
 
     /**
-     * Longer than a round trip, in milliseconds; an election takes ten times as long (etcd,
-     * tuning).
+     * Returns the heartbeat interval in milliseconds, which must exceed the round-trip time. The
+     * election timeout is ten times as long (etcd documentation, Tuning).
      */
     private int heartbeat() {
         return Math.max(50, roundTrip + roundTrip / 4);

@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A one-node Kafka (KRaft) in a JVM of its own.
+ * A single-node Kafka cluster (KRaft) in its own JVM.
  *
- * @param jars the folder of the broker's jars, which are on no other class path
- * @param trains whether it records an AOT cache where there is none
+ * @param jars the directory of the broker's jars, which are on no other class path
+ * @param trains whether it records an AOT cache if there is none
  */
 public record KafkaBroker(String name, String address, Path jars, boolean trains, RunFolder run)
         implements Server {
@@ -53,7 +53,10 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
         return new LabNames(run).assigned() ? launch.withHostsFile(hostsFile()) : launch;
     }
 
-    /** The broker looks its own address up for each SASL login; a real host knows its own name. */
+    /**
+     * Writes a hosts file with the broker's own name, as a real host has. The broker resolves its
+     * own address at each SASL login.
+     */
     private Path hostsFile() {
         Path file = run.of(name).resolve("hosts");
         RunFolder.writeAtomically(
@@ -64,7 +67,9 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
         return file;
     }
 
-    /** The port opens before the broker serves; its own word for that is in the log. */
+    /**
+     * Checks the log for the startup message, because the port opens before the broker is ready.
+     */
     @Override
     public boolean ready() {
         try {
@@ -106,7 +111,10 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
         return command;
     }
 
-    /** In one order always: an AOT cache fits one class path. */
+    /**
+     * Returns the class path in sorted order, because an AOT cache is valid for only one exact
+     * class path.
+     */
     private String classPath() {
         try (Stream<Path> files = Files.list(jars)) {
             return files.map(Path::toString).sorted().collect(Collectors.joining(":"));
@@ -118,7 +126,10 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
         }
     }
 
-    /** Formatting takes a JVM of its own, so it is done once and copied. */
+    /**
+     * Returns a formatted storage directory to copy. It is cached, because formatting needs a
+     * separate JVM.
+     */
     private Path formattedStorage() {
         Path storage = RunFolder.DATA.resolve("kafka-storage-1");
         if (Files.isDirectory(storage)) {
@@ -146,7 +157,7 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
         return folder.resolve("server.properties");
     }
 
-    /** Of two settings with one name the later counts. */
+    /** Returns the TLS settings, which override earlier settings with the same name. */
     private String tls(Path folder) {
         Certificates certificates = new Certificates(run);
         if (!certificates.made()) {
@@ -179,7 +190,10 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
                         access.login("username=\"%1$s\" password=\"%2$s\" user_%1$s=\"%2$s\""));
     }
 
-    /** The time-outs bring the broker back in 5 s after a kill, with the stock ones it takes 14. */
+    /**
+     * Returns the broker's settings. The short timeouts let it restart in 5 s after a kill, instead
+     * of 14 s with the defaults.
+     */
     private String settings(Path data) {
         return """
         process.roles=broker,controller

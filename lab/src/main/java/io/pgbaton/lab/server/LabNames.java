@@ -9,7 +9,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The host names of a run. Unless they were assigned, everything is declared by IP address. */
+/**
+ * The DNS names of a run's hosts. Unless names are assigned, all servers are declared by IP
+ * address.
+ */
 public record LabNames(RunFolder run) {
     private static final String DOMAIN = ".lab.test";
     private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.[0-9]+\\.[0-9]+");
@@ -19,7 +22,7 @@ public record LabNames(RunFolder run) {
         return host + DOMAIN;
     }
 
-    /** Has the run use names, given the host at each address. */
+    /** Makes the run use DNS names for the given hosts. */
     public void assign(Map<String, String> hostsByAddress) {
         RunFolder.writeAtomically(
                 table(),

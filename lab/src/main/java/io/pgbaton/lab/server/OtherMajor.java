@@ -5,21 +5,21 @@ import io.pgbaton.lab.host.RunFolder;
 import java.nio.file.Path;
 
 /**
- * What a DBA puts on a node's host before a major upgrade: the next version's programs are there,
- * and its configuration lies beside the place for its data, as Debian has it.
+ * Prepares a node's host for a major upgrade, as a DBA would. The next version's programs are
+ * installed, and its configuration is outside its future data directory, as on Debian.
  *
- * @param node whose host it is
+ * @param node the node whose host is prepared
  */
 public record OtherMajor(PostgresServer node) {
 
     private static final int PORT = 5433;
 
-    /** What pgbaton calls it. */
+    /** Returns pgbaton's name for the new server. */
     public String name() {
         return node.name() + "-" + PostgresPrograms.NEXT;
     }
 
-    /** Writes it. */
+    /** Writes the new server's configuration files. */
     public void configure() {
         RunFolder run = node.run();
         Path folder = run.make(run.of(name()));

@@ -9,9 +9,11 @@ final class PatroniSettings {
     private PatroniSettings() {}
 
     /**
-     * What all nodes share; Patroni puts it into etcd when its first node takes the lead.
+     * Returns the cluster-wide dynamic configuration, which Patroni stores in etcd when its first
+     * node becomes the leader.
      *
-     * <p>The shortest times that Patroni takes: {@code loop_wait + 2 * retry_timeout <= ttl}.
+     * <p>The timeouts are the shortest that Patroni accepts: {@code loop_wait + 2 * retry_timeout
+     * <= ttl}.
      */
     static String dynamic() {
         return """
@@ -26,7 +28,7 @@ final class PatroniSettings {
         """;
     }
 
-    /** A node's own file. */
+    /** Returns the Patroni configuration file of one node. */
     static String node(PostgresServer node, String etcd, Path data, Path sockets, Path passFile) {
         String address = node.address();
         Secrets secrets = node.secrets();

@@ -4,7 +4,9 @@ import io.pgbaton.lab.host.Launch;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** What lets a backup-scheduler reach a node's files from another host. */
+/**
+ * The pgBackRest TLS server through which a backup-scheduler on another host reads a node's files.
+ */
 public record PgBackRestServer(PostgresServer node, ArchiveRepository repository)
         implements Server {
     private static final int PORT = 8432;
@@ -35,7 +37,7 @@ public record PgBackRestServer(PostgresServer node, ArchiveRepository repository
                                 "--config=" + repository.nodesFile(),
                                 "--tls-server-address=" + node.address(),
                                 "server"))
-                // Its locks are there, whatever the file says.
+                // pgBackRest puts lock files in /tmp, regardless of its configuration.
                 .withOwnTmp();
     }
 

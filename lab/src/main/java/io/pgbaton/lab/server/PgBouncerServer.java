@@ -19,11 +19,12 @@ import java.util.Objects;
 import java.util.Properties;
 
 /**
- * PgBouncer; its backends come from a fragment that the pool-configurator rewrites.
+ * A PgBouncer whose backends are defined in a configuration fragment that the pool-configurator
+ * rewrites.
  *
- * @param upstream where the fragment leads at first
- * @param keys whether it logs in there with what a client's login taught it; pgpool-II salts each
- *     login anew, and wants the password
+ * @param upstream the initial backend
+ * @param keys whether it logs in to the backend with the SCRAM keys from a client's login; false
+ *     for pgpool-II, which uses a new salt for each login and so requires the password
  */
 public record PgBouncerServer(
         String name,
@@ -45,7 +46,7 @@ public record PgBouncerServer(
         return List.of(new InetSocketAddress(address, PORT));
     }
 
-    /** The %include'd file with the databases. */
+    /** Returns the file with the database entries, which the main configuration includes. */
     public Path fragment() {
         return run.of(name).resolve("databases.ini");
     }
@@ -118,7 +119,10 @@ public record PgBouncerServer(
                         new PostgresTls(run).pool(name));
     }
 
-    /** The settings that the playbook writes and docs/pools.md shows: the lab has no others. */
+    /**
+     * Returns the settings that the playbook writes and docs/pools.md recommends. The lab uses no
+     * other tuning.
+     */
     public static String recommended() {
         try (InputStream settings = PgBouncerServer.class.getResourceAsStream("/pools.ini")) {
             return new String(

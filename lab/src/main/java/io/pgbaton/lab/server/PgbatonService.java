@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One of pgbaton's services, a Quarkus application in a JVM of its own, on a host of its own.
+ * A pgbaton service: a Quarkus application in its own JVM, on its own host.
  *
- * @param index counts the instances of a kind from 1
- * @param settings configuration keys besides its own address and identity
- * @param jvmOptions options of its JVM besides the usual ones
- * @param trains whether it records an AOT cache where there is none
+ * @param index the number of this instance within its kind, starting at 1
+ * @param settings configuration properties in addition to its address and identity
+ * @param jvmOptions additional JVM options
+ * @param trains whether it records an AOT cache if there is none
  */
 public record PgbatonService(
         ServiceKind kind,
@@ -89,11 +89,14 @@ public record PgbatonService(
     }
 
     /**
-     * With one compiler a JVM reserves a fifth of the usual code cache, and collects all garbage
-     * whenever a part of that was filled: 0.4 s in a start, 70 ms in the midst of a switchover.
+     * Returns the JVM command line.
      *
-     * <p>Virtual threads that load classes keep their carriers. With one for each processor all of
-     * them can wait for a lock whose next owner has none.
+     * <p>With only one JIT compiler, a JVM reserves a fifth of the usual code cache, and runs a
+     * full garbage collection whenever a part of it fills. That costs 0.4 s at startup, or 70 ms
+     * during a switchover.
+     *
+     * <p>Virtual threads that load classes pin their carrier threads. With one carrier per CPU, all
+     * carriers can be waiting for a lock whose next owner has no carrier.
      */
     private List<String> java() {
         List<String> command =
@@ -129,7 +132,10 @@ public record PgbatonService(
                 .isPresent();
     }
 
-    /** The services connect to what they find, but a JVM's start is dear: first things first. */
+    /**
+     * Returns false. Services could start at any time, but starting a JVM is expensive, so the
+     * infrastructure servers start first.
+     */
     @Override
     public boolean foundation() {
         return false;
@@ -149,12 +155,15 @@ public record PgbatonService(
         return AotCache.of(kind.module(), List.of(jar().getParent()), run);
     }
 
-    /** Whether it runs as a native executable, to which no Java agent can be attached. */
+    /**
+     * Returns whether the service runs as a native executable, to which no Java agent can be
+     * attached.
+     */
     public boolean isNative() {
         return executable().isPresent();
     }
 
-    /** The native executable, where one was built after the jar and no JVM options are given. */
+    /** Returns the native executable if it is newer than the jar and no JVM options are given. */
     private Optional<Path> executable() {
         if (!jvmOptions.isEmpty()) {
             return Optional.empty();

@@ -8,15 +8,18 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The configuration files of the lab's pgpool-II, as docs/pools.md wants them. */
+/** The configuration files of the lab's pgpool-II, as docs/pools.md recommends them. */
 record PgpoolFiles(Path folder, Secrets secrets) {
 
-    /** The number of a node: from 1 and with gaps, as people do it. */
+    /**
+     * Returns a node's backend number. The numbers start at 1 and have gaps, as in real
+     * configurations.
+     */
     static int number(int index) {
         return 2 * index + 1;
     }
 
-    /** A whole pgpool.conf. */
+    /** Returns the complete pgpool.conf. */
     String configuration(String address, int port, int pcpPort, List<String> nodes) {
         StringBuilder backends = new StringBuilder();
         for (int i = 0; i < nodes.size(); i++) {
@@ -70,12 +73,15 @@ record PgpoolFiles(Path folder, Secrets secrets) {
                         Role.MONITOR.user());
     }
 
-    /** Nobody is trusted. */
+    /** Returns pool_hba.conf, which requires a password from every client. */
     String access() {
         return "host all all 127.0.0.0/8 scram-sha-256\n";
     }
 
-    /** Who may log in, with the passwords that pgpool-II needs itself to log in to the nodes. */
+    /**
+     * Returns pool_passwd: the allowed users, with the passwords that pgpool-II also needs to log
+     * in to the nodes.
+     */
     String passwords() {
         StringBuilder lines = new StringBuilder();
         for (Role role : List.of(Role.APP, Role.MONITOR)) {
@@ -84,7 +90,7 @@ record PgpoolFiles(Path folder, Secrets secrets) {
         return lines.toString();
     }
 
-    /** PCP's users: each password as {@code pg_md5} prints it. */
+    /** Returns pcp.conf: the PCP users, with passwords hashed as by {@code pg_md5}. */
     String administrators() {
         return "%s:%s\n".formatted(Role.CONTROL.user(), md5(secrets.password(Role.CONTROL)));
     }

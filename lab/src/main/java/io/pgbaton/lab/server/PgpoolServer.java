@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * pgpool-II before all nodes.
+ * A pgpool-II in front of all nodes.
  *
- * @param nodes the addresses of the nodes, in their order
+ * @param nodes the addresses of the nodes, in order
  */
 public record PgpoolServer(
         String name, String address, List<String> nodes, Secrets secrets, RunFolder run)
@@ -38,7 +38,7 @@ public record PgpoolServer(
         return name;
     }
 
-    /** Where clients connect, and where PCP's do. */
+    /** Returns the client address and the PCP address. */
     @Override
     public List<InetSocketAddress> addresses() {
         return List.of(
@@ -88,7 +88,7 @@ public record PgpoolServer(
                 .with(Priority.DECIDED_ON);
     }
 
-    /** Whether its clients reach a node: it listens long before. */
+    /** Returns whether a client can reach a node through pgpool-II. Its port opens much earlier. */
     @Override
     public boolean ready() {
         if (!Endpoints.open(addresses().getFirst())) {
@@ -116,9 +116,9 @@ public record PgpoolServer(
     }
 
     /**
-     * Has it do something with a node, as a person does on the command line.
+     * Runs a PCP command for a node, as an operator would.
      *
-     * @param command such as {@code pcp_detach_node}
+     * @param command the program, such as {@code pcp_detach_node}
      */
     public void order(String command, PostgresServer node) {
         Path password = folder().resolve("pcppass");
@@ -134,7 +134,7 @@ public record PgpoolServer(
             "--no-password",
             "--node-id=" + PgpoolFiles.number(nodes.indexOf(node.address()))
         };
-        // PCP is away for a moment at the start and after each order.
+        // PCP is briefly unavailable at startup and after each command.
         Await.until("pgpool to take " + command, SOON, () -> taken(whole));
     }
 

@@ -6,23 +6,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** PostgreSQL's own programs, of the major version that a run's nodes have. */
+/** Locates the PostgreSQL programs of the major version that a run's nodes use. */
 public record PostgresPrograms(RunFolder run) {
 
-    /** The one that is not asked for. */
+    /** The default major version. */
     public static final int USUAL = 17;
 
-    /** Another one that the toolbox has. */
+    /** The next major version, which the toolbox also has. */
     public static final int NEXT = 18;
 
     private static final String FOLDER = "/usr/lib/postgresql/%d/bin/";
 
-    /** Has the run's nodes run {@link #NEXT}. */
+    /** Makes the run's nodes use {@link #NEXT}. */
     public void useNext() {
         RunFolder.writeAtomically(file(), NEXT + "\n");
     }
 
-    /** Whether this machine has {@link #NEXT}. */
+    /** Returns whether {@link #NEXT} is installed on this machine. */
     public static boolean nextIsThere() {
         return Files.isExecutable(Path.of(FOLDER.formatted(NEXT), "postgres"));
     }
@@ -41,7 +41,7 @@ public record PostgresPrograms(RunFolder run) {
         return run.folder().resolve("postgres-version");
     }
 
-    /** Where they are; ends with a slash. */
+    /** Returns the programs' directory, with a trailing slash. */
     public String folder() {
         return FOLDER.formatted(version());
     }

@@ -20,12 +20,13 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PostgreSQL node in plain streaming replication, or one that Patroni runs.
+ * A PostgreSQL node, either in plain streaming replication or managed by Patroni.
  *
- * @param name the node's name; also its cluster_name and its application_name as a standby
- * @param upstream the address of the node it streams from at first; empty for the first primary
- * @param patroni where the Patroni that runs it finds etcd; null: nobody runs it but the lab
- * @param small whether it is one of many that have next to nothing to do
+ * @param name the node's name, which is also its cluster_name and its application_name as a standby
+ * @param upstream the address of the node that it initially streams from; empty for the first
+ *     primary
+ * @param patroni the etcd endpoints for its Patroni, or null if the lab runs PostgreSQL directly
+ * @param small whether it is one of many nearly idle nodes
  */
 public record PostgresServer(
         String name,
@@ -72,7 +73,7 @@ public record PostgresServer(
                 PostgresSettings.access(tls().demanded()) + new ArchiveRepository(run).access());
         if (upstream.isPresent()) {
             write("standby.signal", "");
-            // Where pg_basebackup -R puts it, so that ALTER SYSTEM replaces it.
+            // Use the same file as pg_basebackup -R, so that ALTER SYSTEM replaces the setting.
             write(
                     "postgresql.auto.conf",
                     PostgresSettings.primaryConnection(
@@ -81,7 +82,10 @@ public record PostgresServer(
         Commands.run("chown", "-R", "postgres:postgres", folder.toString());
     }
 
-    /** The others are copied from the first by Patroni itself. */
+    /**
+     * Prepares a node for Patroni. Only the first node gets data; Patroni clones the others from
+     * it.
+     */
     private void prepareForPatroni(Path folder, String etcd) {
         if (upstream.isEmpty()) {
             template().copyTo(data());
@@ -93,7 +97,10 @@ public record PostgresServer(
         Commands.run("chown", "-R", "postgres:postgres", folder.toString());
     }
 
-    /** Replaces this dead node's data with a base backup of another, as a standby of it. */
+    /**
+     * Replaces this stopped node's data with a base backup of another node, and makes it a standby
+     * of that node.
+     */
     public void reclone(PostgresServer from) {
         BaseBackup.take(this, from, data());
         write("postgresql.conf", settings());
@@ -110,7 +117,7 @@ public record PostgresServer(
                 .with(small ? Priority.USUAL : Priority.DECIDED_ON);
     }
 
-    /** Whether it answers a client: taking the password counts, refusing one does, too. */
+    /** Returns whether the server responds to a login. A rejected password also counts as ready. */
     @Override
     public boolean ready() {
         if (!Endpoints.open(addresses().getFirst())) {
@@ -123,13 +130,18 @@ public record PostgresServer(
         }
     }
 
-    /** SIGINT is PostgreSQL's fast shutdown; Patroni stops its server so by itself. */
+    /**
+     * Returns SIGINT for PostgreSQL's fast shutdown, or SIGTERM for Patroni, which then performs a
+     * fast shutdown itself.
+     */
     @Override
     public String stopSignal() {
         return patroni == null ? "INT" : "TERM";
     }
 
-    /** Gives the roles this run's passwords; on the first primary, once it runs. */
+    /**
+     * Sets this run's passwords for all roles. Call this on the first primary once it is running.
+     */
     public void setPasswords() {
         if (patroni != null) {
             Await.until(name + " to be promoted by Patroni", patience(), this::writable);
@@ -147,12 +159,12 @@ public record PostgresServer(
         template().psql(sockets().toString(), "postgres", statements);
     }
 
-    /** Connects directly to this node, past every pool. */
+    /** Connects directly to this node, bypassing the pools. */
     public Connection connect(Role role, String database) throws SQLException {
         return connect(role, database, new Properties());
     }
 
-    /** Connects directly to this node, with driver properties that replace the usual ones. */
+    /** Connects directly to this node, with driver properties that override the defaults. */
     public Connection connect(Role role, String database, Properties extra) throws SQLException {
         Properties properties = new Properties();
         properties.setProperty("user", role.user());
@@ -187,7 +199,7 @@ public record PostgresServer(
                 + new ArchiveRepository(run).settings("");
     }
 
-    /** Where PostgreSQL's own programs are; ends with a slash. */
+    /** Returns the directory of the PostgreSQL programs, with a trailing slash. */
     String programs() {
         return new PostgresPrograms(run).folder();
     }

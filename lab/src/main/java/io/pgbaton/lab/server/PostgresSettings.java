@@ -14,7 +14,9 @@ final class PostgresSettings {
         host   orders       app                   127.0.0.0/8  scram-sha-256
         """;
 
-    /** What one of many servers has besides; of two lines for a setting the later counts. */
+    /**
+     * Settings for small, nearly idle nodes. They are appended, and so override the earlier lines.
+     */
     static final String SMALL =
             """
             shared_buffers = 2MB
@@ -28,7 +30,10 @@ final class PostgresSettings {
 
     private PostgresSettings() {}
 
-    /** A whole postgresql.conf; pgbaton's adoption adds the durability rule by ALTER SYSTEM. */
+    /**
+     * Returns the complete postgresql.conf. pgbaton sets the quorum rule with ALTER SYSTEM when it
+     * adopts the cluster.
+     */
     static String configuration(String name, String address, Path sockets) {
         return """
         cluster_name = '%s'
@@ -69,10 +74,11 @@ final class PostgresSettings {
     }
 
     /**
-     * Nobody is trusted; the superuser has the local socket only.
+     * Returns pg_hba.conf. It has no trust entries, and the superuser can connect only over the
+     * local socket.
      *
-     * @param encrypted whether only encrypted connections are let in, and the monitor shows a
-     *     certificate as well
+     * @param encrypted whether to accept only encrypted connections, and also require a client
+     *     certificate from the monitor role
      */
     static String access(boolean encrypted) {
         return encrypted
@@ -84,7 +90,7 @@ final class PostgresSettings {
                 : ACCESS;
     }
 
-    /** The line that makes a node a standby of another. */
+    /** Returns the {@code primary_conninfo} line for a standby. */
     static String primaryConnection(String name, String upstream, Path passFile) {
         return """
         primary_conninfo = 'host=%s port=5432 user=%s passfile=%s application_name=%s \

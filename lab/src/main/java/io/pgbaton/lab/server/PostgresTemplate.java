@@ -14,25 +14,29 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * An initialised database, made once for a PostgreSQL version and copied for each node. Copies of a
- * cleanly stopped server are one cluster: the first starts as primary, the rest stream from it.
+ * An initialized data directory, created once for each PostgreSQL version and copied for each node.
+ * Copies of a cleanly stopped server form one cluster: the first starts as the primary, and the
+ * others stream from it.
  *
- * @param programs where that version's are; ends with a slash
+ * @param programs the directory of that version's programs, with a trailing slash
  */
 record PostgresTemplate(String programs) {
 
     /**
-     * A promotion copies the segment it is in, and whoever follows begins one. With the usual 16 MB
-     * that is what a whole recovery waits for, where all nodes write to one disk.
+     * The WAL segment size. A promotion copies the current segment, and each standby creates a new
+     * one. With the default 16 MB and all nodes on one disk, that would dominate the failover time.
      */
     static final int SEGMENT_MEGABYTES = 1;
 
-    /** What is written here says nothing of a node's load: no segments are kept ready for more. */
+    /**
+     * Server options for building the template. WAL recycling is off, because this setup load
+     * should not leave preallocated segments.
+     */
     private static final String OPTIONS = "-c listen_addresses= -c fsync=off -c wal_recycle=off";
 
     private static final String ROLES = resource("/io/pgbaton/lab/roles.sql") + grants();
 
-    /** Copies the template to a node's data folder. */
+    /** Copies the template to a node's data directory. */
     void copyTo(Path data) {
         Commands.run("cp", "-a", "--reflink=auto", ready().toString(), data.toString());
     }
@@ -96,7 +100,7 @@ record PostgresTemplate(String programs) {
             Commands.run("sync", "-f", data);
             Files.move(work.resolve("data"), template);
         } catch (FileAlreadyExistsException e) {
-            // Another lab made the same one meanwhile: the name tells its content.
+            // Another lab created the template meanwhile. The same name means the same content.
         } catch (IOException e) {
             throw new LabFailure("cannot make the database template: " + e, "Is the disk full?", e);
         } finally {
@@ -122,7 +126,7 @@ record PostgresTemplate(String programs) {
         Commands.runAsPostgres("", List.of(command));
     }
 
-    /** What pgbaton's own roles may do, as its users run it. */
+    /** Returns the grants for pgbaton's roles, from the same scripts that users run. */
     private static String grants() {
         return (resource("/io/pgbaton/cluster/grants.sql")
                         + resource("/io/pgbaton/cluster/backup/grants.sql"))

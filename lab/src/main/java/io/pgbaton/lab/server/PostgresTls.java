@@ -5,17 +5,17 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 /**
- * How PostgreSQL and PgBouncer are reached where they use the run's certificates: encrypted only,
- * and the certificates are looked at. Elsewhere nothing of this is said.
+ * The TLS settings for PostgreSQL, PgBouncer and their clients: encryption is required, and
+ * certificates are verified. All settings are empty if the lab does not use TLS for these servers.
  */
 public record PostgresTls(RunFolder run) {
 
-    /** Whether servers let encrypted connections in only. */
+    /** Returns whether the servers accept only encrypted connections. */
     boolean demanded() {
         return certificates().usedByNodes();
     }
 
-    /** What a node's postgresql.conf has besides. */
+    /** Returns the TLS settings for a node's postgresql.conf. */
     String node(String host) {
         Certificates certificates = certificates();
         return demanded()
@@ -32,7 +32,7 @@ public record PostgresTls(RunFolder run) {
                 : "";
     }
 
-    /** What PgBouncer's has. */
+    /** Returns the TLS settings for PgBouncer's configuration. */
     String pool(String host) {
         Certificates certificates = certificates();
         return demanded()
@@ -50,7 +50,7 @@ public record PostgresTls(RunFolder run) {
                 : "";
     }
 
-    /** What a role has in the cluster file, after its password. */
+    /** Returns the TLS options that follow a role's password in the cluster file. */
     public String options() {
         return demanded()
                 ? ", options: { sslmode: verify-full, sslrootcert: %s }"
@@ -59,7 +59,8 @@ public record PostgresTls(RunFolder run) {
     }
 
     /**
-     * What the monitor's role has in the cluster file after its password: its own certificate, too.
+     * Returns the TLS options that follow the monitor role's password in the cluster file,
+     * including a client certificate.
      */
     public String optionsOfMonitor() {
         Path certificate = certificates().certificate(Certificates.COMMAND);
@@ -70,10 +71,11 @@ public record PostgresTls(RunFolder run) {
                 : "";
     }
 
-    /** Tells the JDBC driver. */
+    /** Adds the TLS properties for the JDBC driver. */
     void set(Properties properties) {
         if (demanded()) {
-            // The lab's own clients connect by address, which a node's certificate then lacks.
+            // The lab's clients connect by IP address, which a node's certificate lacks if the lab
+            // uses host names.
             properties.setProperty(
                     "sslmode", new LabNames(run).assigned() ? "verify-ca" : "verify-full");
             properties.setProperty("sslrootcert", certificates().authority().toString());

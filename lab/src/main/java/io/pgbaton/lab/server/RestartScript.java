@@ -10,14 +10,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The cluster file's {@code restart.command} in the lab: what {@code systemctl restart postgresql}
- * with {@code pgbaton node prepare} as its ExecStartPre is elsewhere. It stops a node's server in
- * good order, prepares the node, and starts it on its host again; or it ends with status 1 and says
- * why.
+ * The lab's {@code restart.command}, equivalent to {@code systemctl restart postgresql} with {@code
+ * pgbaton node prepare} as ExecStartPre. The script stops a node's server cleanly, prepares the
+ * node, and starts it again on its host. On failure it prints the cause and exits with status 1.
  *
- * @param checkout where the pgbaton command is built
- * @param etcd etcd's endpoints, separated by commas
- * @param etcdOfSite the endpoints for those hosts that are at a site with its own etcd
+ * @param checkout the checkout in which the pgbaton command is built
+ * @param etcd the comma-separated etcd endpoints
+ * @param etcdOfSite the endpoints for each host at a site with its own etcd
  */
 public record RestartScript(
         RunFolder run, Path checkout, String etcd, Map<String, String> etcdOfSite) {
@@ -100,12 +99,12 @@ public record RestartScript(
         etcdOfSite = Map.copyOf(etcdOfSite);
     }
 
-    /** Where it stands. */
+    /** Returns the script's path. */
     public Path path() {
         return run.folder().resolve("restart");
     }
 
-    /** Writes it. */
+    /** Writes the script. */
     public void write(ServerProcess processes) {
         String start =
                 "sh -c '%s' - %s sh -c '%s' - $as_postgres ${programs}postgres -D \"$data\" \"$@\" </dev/null 3>&- 7>&- 9>&- &"
@@ -146,7 +145,7 @@ public record RestartScript(
                 .words().stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
     }
 
-    /** The cluster file's section. */
+    /** Returns the {@code restart} section of the cluster file. */
     public String section() {
         return "  restart: { command: %s, timeout: 60s }\n"
                 .formatted(List.of(path(), "\"{node}\""));

@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * SeaweedFS, with a bucket for the repository of pgBackRest: reached over TLS only, and with a key
- * that can be taken away while nodes archive.
+ * A SeaweedFS S3 server with a bucket for the pgBackRest repository. It requires TLS, and an access
+ * key that can be revoked while the nodes archive.
  */
 public record S3Server(ArchiveRepository repository, RunFolder run) implements Server {
 
-    /** Where it listens; {@link ArchiveRepository} has a certificate for it. */
+    /** The server's address, for which {@link ArchiveRepository} has a certificate. */
     static final String ADDRESS = "127.0.0.32";
 
     private static final String PROGRAM = "weed";
@@ -31,10 +31,13 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
     private static final int FILER = 8888;
     private static final int VOLUMES = 8080;
 
-    /** More than any test writes. */
+    /** A bucket quota in MB that no test reaches. */
     private static final int ROOMY = 100_000;
 
-    /** What pgBackRest needs to know of it, and not to try for minutes what cannot succeed. */
+    /**
+     * pgBackRest's settings for this server, with short timeouts so that failures are not retried
+     * for minutes.
+     */
     private static final String SETTINGS =
             """
             repo1-type=s3
@@ -53,8 +56,8 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
             """;
 
     /**
-     * Whoever is named here may do anything, and has a password that nobody knows: without anybody
-     * the server would let all in.
+     * An administrator identity with an unused random secret. Without any identity, the server
+     * would allow anonymous access.
      */
     private static final String OWNER =
             """
@@ -62,10 +65,10 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
                 "credentials": [ { "accessKey": "owner", "secretKey": "%s" } ] } ] }
             """;
 
-    /** What the server's list of unfinished files has of one. */
+    /** Matches an entry in the server's listing of unfinished uploads. */
     private static final Pattern UPLOAD = Pattern.compile("/\\.uploads/\\w");
 
-    /** Whether this machine has the program. */
+    /** Returns whether SeaweedFS is installed on this machine. */
     public static boolean installed() {
         return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, PROGRAM)));
@@ -124,35 +127,35 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
         return addresses().stream().allMatch(Endpoints::open);
     }
 
-    /** Makes the bucket, and the key that leads into it. */
+    /** Creates the bucket and its access key. */
     public void makeBucket() {
         tell("s3.bucket.create -name=" + BUCKET);
         grantKey();
     }
 
-    /** The key is good from now on. */
+    /** Makes the access key valid. */
     public void grantKey() {
         tell(
                 "s3.configure -apply -user=%1$s -access_key=%1$s -secret_key=%2$s -buckets=%3$s -actions=Read,Write,List,Tagging"
                         .formatted(KEY, secret(), BUCKET));
     }
 
-    /** The key is not known any more, as one that was revoked. */
+    /** Revokes the access key, so that the server no longer recognizes it. */
     public void revokeKey() {
         tell("s3.configure -apply -user=%1$s -access_key=%1$s -delete".formatted(KEY));
     }
 
-    /** The bucket has more in it than it may have, so that nothing can be written. */
+    /** Lowers the bucket's quota below its current size, so that all writes fail. */
     public void fill() {
         limit(1);
     }
 
-    /** There is room again. */
+    /** Raises the bucket's quota again, so that writes succeed. */
     public void free() {
         limit(ROOMY);
     }
 
-    /** Whether a large file is on its way into the bucket. */
+    /** Returns whether a large file is being uploaded to the bucket. */
     public boolean uploading() {
         return Endpoints.get(
                         new InetSocketAddress(ADDRESS, FILER),
@@ -167,7 +170,7 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
                 "s3.bucket.quota.enforce -apply");
     }
 
-    /** What stands in pgbackrest.conf. */
+    /** Returns the repository settings for pgbackrest.conf. */
     String settings() {
         return SETTINGS.formatted(ADDRESS, BUCKET, KEY, secret(), repository.authority());
     }
@@ -180,7 +183,10 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
         return run.secrets().resolve("s3.json");
     }
 
-    /** Its shell ends with 0 whatever came of a command. */
+    /**
+     * Runs commands in the SeaweedFS shell, and checks the output for errors, because the shell
+     * always exits with 0.
+     */
     private void tell(String... commands) {
         String said =
                 Commands.runAsPostgres(

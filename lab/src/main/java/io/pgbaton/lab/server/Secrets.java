@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
-/** The passwords of one run, random, in files that only their reader may read. */
+/** The random passwords of one run, in files that only their owner can read. */
 public record Secrets(RunFolder run) {
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -28,13 +28,13 @@ public record Secrets(RunFolder run) {
             this.user = user;
         }
 
-        /** The PostgreSQL role. */
+        /** Returns the name of the PostgreSQL role. */
         public String user() {
             return user;
         }
     }
 
-    /** Makes new passwords. */
+    /** Generates new passwords. */
     public static Secrets create(RunFolder run) {
         Secrets secrets = new Secrets(run);
         for (Role role : Role.values()) {
@@ -56,27 +56,27 @@ public record Secrets(RunFolder run) {
         return run.secrets().resolve(role.user());
     }
 
-    /** The .pgpass of the database hosts, for replication. */
+    /** Returns the .pgpass file that the database hosts use for replication. */
     public Path passFile() {
         return run.secrets().resolve("pgpass");
     }
 
-    /** The password of Patroni's REST API, whose user is {@code patroni}. */
+    /** Returns the password file for Patroni's REST API, whose user is {@code patroni}. */
     public Path patroniFile() {
         return run.secrets().resolve("patroni");
     }
 
-    /** The password of Kafka's clients, where the lab has TLS. */
+    /** Returns the password file for Kafka clients, used if the lab has TLS. */
     Path kafkaFile() {
         return run.secrets().resolve("kafka");
     }
 
-    /** The token of pgbaton's services, where the lab has TLS. */
+    /** Returns the token file for pgbaton's services, used if the lab has TLS. */
     public Path tokenFile() {
         return run.secrets().resolve("token");
     }
 
-    /** What belongs to the key of the S3 server's bucket. */
+    /** Returns the file with the secret of the S3 access key. */
     Path s3File() {
         return run.secrets().resolve("s3");
     }
@@ -100,19 +100,19 @@ public record Secrets(RunFolder run) {
     }
 
     /**
-     * What a server stores of a password, the same for every server that asks: then PgBouncer can
-     * log in to PostgreSQL with what it learned when a client logged in, and neither has to derive
-     * a key from a password while clients wait.
+     * Returns a role's SCRAM secret, which is identical for all servers. PgBouncer can then log in
+     * to PostgreSQL with the keys from a client's login, and neither has to derive a key from a
+     * password while clients wait.
      */
     ScramSecret scram(Role role) {
-        // A standby derives its key anew at each connect, in a failover too, while clients wait.
-        // That
-        // slows down who guesses; nobody guesses 128 random bits (docs/setup.md).
+        // A standby derives its key at every connect, including during a failover while clients
+        // wait. Iterations only slow down password guessing, which is hopeless against 128 random
+        // bits (docs/setup.md).
         int iterations = role == Role.REPLICATION ? 1 : ScramSecret.USUAL;
         return ScramSecret.of(password(role), run.name() + role.user(), iterations);
     }
 
-    /** Writes a file of mode 0600, for root or for the postgres user. */
+    /** Writes a file with mode 0600, owned by root or the postgres user. */
     static void writePrivately(Path file, String text, boolean forPostgres) {
         try {
             Files.deleteIfExists(file);

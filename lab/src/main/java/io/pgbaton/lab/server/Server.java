@@ -6,47 +6,56 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One server process of the lab. Implementations hold no state: a server is found, not remembered.
+ * One server process of the lab. Implementations are stateless: a running server is looked up each
+ * time it is needed.
  */
 public interface Server {
 
-    /** Unique in the lab; names its log, its folder and its pid file. */
+    /**
+     * Returns the server's name, which is unique in the lab and also names its log, directory and
+     * pid file.
+     */
     String name();
 
-    /** The host that it lives and dies with. */
+    /** Returns the host on which the server runs. */
     String host();
 
-    /** The addresses that it listens on. */
+    /** Returns the addresses on which the server listens. */
     List<InetSocketAddress> addresses();
 
-    /** Makes its folder and files; called before the first start only. */
+    /** Creates the server's directory and files. Called only before the first start. */
     void prepare();
 
     Launch launch();
 
-    /** Whether it answers, as its clients see it. Must return within a second. */
+    /** Returns whether the server responds to clients. Must return within a second. */
     boolean ready();
 
-    /** How long it may take to be ready on a busy machine. */
+    /** Returns the maximum startup time on a busy machine. */
     default Duration patience() {
         return Duration.ofSeconds(180);
     }
 
-    /** The signal that ends it in good order. */
+    /** Returns the signal that shuts the server down cleanly. */
     default String stopSignal() {
         return "TERM";
     }
 
-    /** Whether other servers need it before they start; the rest start after these are ready. */
+    /**
+     * Returns whether this is an infrastructure server that others depend on. The remaining servers
+     * start after these are ready.
+     */
     default boolean foundation() {
         return true;
     }
 
-    /** Whether it is recording what its JVM learns; it has to end in good order then. */
+    /**
+     * Returns whether the server's JVM is recording an AOT cache, which requires a clean shutdown.
+     */
     default boolean recording() {
         return false;
     }
 
-    /** Keeps what was recorded; called when it has ended. */
+    /** Saves the recorded AOT cache. Called after the server has exited. */
     default void keepRecording() {}
 }

@@ -2,7 +2,7 @@ package io.pgbaton.lab.server;
 
 import io.pgbaton.lab.host.Priority;
 
-/** pgbaton's own services: where they listen and how the lab calls them. */
+/** The kinds of pgbaton service, with their addresses and names in the lab. */
 public enum ServiceKind {
     HEALTH_MONITOR("health-monitor", "monitor-", "127.0.0.5", 8081, Priority.OBSERVES),
     FAILOVER_COORDINATOR(
@@ -25,18 +25,20 @@ public enum ServiceKind {
         this.priority = priority;
     }
 
-    /** The folder of its module in the checkout. */
+    /** Returns the directory of the service's module in the checkout. */
     public String module() {
         return module;
     }
 
-    /** The name of one instance, which is its host's, too: monitor-a, coordinator-1... */
+    /** Returns the name of an instance and of its host, such as monitor-a or coordinator-1. */
     public String serverName(String instance) {
         return prefix + instance;
     }
 
     /**
-     * @param index counts from 1
+     * Returns the IP address of an instance.
+     *
+     * @param index the instance's number, starting at 1
      */
     String address(int index) {
         return network + index;
@@ -46,7 +48,7 @@ public enum ServiceKind {
         return port;
     }
 
-    /** As its unit has it on a real host. */
+    /** Returns the scheduling priority, which matches the service's systemd unit on a real host. */
     Priority priority() {
         return priority;
     }

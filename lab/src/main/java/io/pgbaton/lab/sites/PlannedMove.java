@@ -6,11 +6,12 @@ import io.pgbaton.lab.load.LoadReport;
 import java.util.List;
 
 /**
- * What came of {@code pgbaton site take} while clients wrote through both pools.
+ * The result of a planned site switchover ({@code pgbaton site take}) while clients wrote through
+ * both pools.
  *
- * @param told what the command printed
- * @param after the topology once the cluster was whole again
- * @param clients what they noticed until then
+ * @param told the command's output
+ * @param after the topology once the cluster was healthy again
+ * @param clients the clients' statistics up to that time
  * @param lost the acknowledged ids that the new primary does not have
  */
 public record PlannedMove(String told, Topology after, LoadReport clients, List<Long> lost) {
@@ -19,7 +20,7 @@ public record PlannedMove(String told, Topology after, LoadReport clients, List<
         lost = List.copyOf(lost);
     }
 
-    /** Moves the write role of a whole cluster to a site. */
+    /** Switches a healthy cluster over to the given site, under load. */
     public static PlannedMove to(Site site, SitesCluster cluster) {
         try (SiteClients clients = SiteClients.at(cluster.lab(), Site.values())) {
             long began = System.nanoTime();

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Properties;
 import java.util.stream.LongStream;
 
-/** Clients that write through the pools of sites: at each 2 connections, 40 inserts a second. */
+/**
+ * A write load through the pools of one or both sites, with 2 connections and 40 inserts per second
+ * at each.
+ */
 public final class SiteClients implements AutoCloseable {
     private static final int CONNECTIONS = 2;
     private static final int PER_SECOND = 40;
@@ -26,7 +29,7 @@ public final class SiteClients implements AutoCloseable {
 
     private SiteClients() {}
 
-    /** Starts them, and waits until each has written. */
+    /** Starts the clients, and waits until each has written. */
     public static SiteClients at(Lab lab, Site... sites) {
         SiteClients clients = new SiteClients();
         try {
@@ -56,7 +59,10 @@ public final class SiteClients implements AutoCloseable {
         }
     }
 
-    /** What they noticed; gaps count from a moment on ({@link System#nanoTime}). */
+    /**
+     * Returns the combined statistics, with write gaps measured from the given {@link
+     * System#nanoTime}.
+     */
     public LoadReport report(long sinceNanos) {
         return loads.stream()
                 .map(load -> load.report(sinceNanos))
@@ -64,7 +70,7 @@ public final class SiteClients implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** Stops them, and returns the acknowledged ids that a node does not have. */
+    /** Stops the clients, and returns the acknowledged ids that a node does not have. */
     public List<Long> lostOn(PostgresServer node) {
         stop();
         try (Connection connection = node.connect(Role.APP, "orders")) {
@@ -82,7 +88,7 @@ public final class SiteClients implements AutoCloseable {
         }
     }
 
-    /** Stops them and waits for them. */
+    /** Stops the clients and waits for their threads to exit. */
     public void stop() {
         loads.forEach(LoadClient::stop);
     }

@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The cluster of a lab with two sites, as a person at either of them deals with it. */
+/** Operates the cluster of a two-site lab, as an operator at either site would. */
 public record SitesCluster(Lab lab) {
 
-    /** Applies the cluster file at both sites, and waits until the cluster is whole. */
+    /** Applies the cluster file at both sites, and waits until the cluster is fully healthy. */
     public void adopt() {
         lab.nodes().getFirst().asSuperuser("GRANT pg_checkpoint TO " + Role.CONTROL.user());
         apply(UnaryOperator.identity());
         awaitWhole();
     }
 
-    /** Applies the cluster file, with a change of its text, at site a and then at site b. */
+    /** Applies a modified cluster file at site a, and then at site b. */
     public void apply(UnaryOperator<String> change) {
         String file = new SitesClusterFile(lab).write(change).toString();
         for (Site site : Site.values()) {
@@ -31,7 +31,7 @@ public record SitesCluster(Lab lab) {
         }
     }
 
-    /** Applies the cluster file at one site, with further options. */
+    /** Applies the cluster file at one site, with additional options. */
     public void apply(Site site, String... options) {
         String file = new SitesClusterFile(lab).write(UnaryOperator.identity()).toString();
         cli(
@@ -43,9 +43,10 @@ public record SitesCluster(Lab lab) {
     }
 
     /**
-     * Runs the pgbaton command at a site, against its etcd.
+     * Runs the pgbaton command at a site, against that site's etcd.
      *
-     * @throws LabFailure when its status is not 0; the advice is what it printed
+     * @throws LabFailure if the exit status is not 0; the exception's advice is the command's
+     *     output
      */
     public String cli(Site site, String... arguments) {
         List<String> command = new ArrayList<>(List.of("nice", "-n", "-10"));
@@ -59,7 +60,7 @@ public record SitesCluster(Lab lab) {
         return new EtcdJsonClient(lab, lab.sites().etcdEndpoints(site));
     }
 
-    /** The topology in a site's etcd: a copy, where that site follows. */
+    /** Returns the topology in a site's etcd. At the standby site this is a copy. */
     public Topology topology(Site site) {
         return etcd(site)
                 .get(Key.topology(LabClusterFile.CLUSTER))
@@ -70,7 +71,10 @@ public record SitesCluster(Lab lab) {
                                         "Does its etcd run?"));
     }
 
-    /** Waits until nothing lacks (see {@link Wholeness}), and returns the topology in force. */
+    /**
+     * Waits until the cluster is fully healthy (see {@link Wholeness}), and returns the current
+     * topology.
+     */
     public Topology awaitWhole() {
         new Wholeness(this).await();
         return topology(Site.of(topology(Site.A).primary()));

@@ -12,10 +12,10 @@ import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The one file that declares the lab's cluster to both sites. */
+/** Generates the cluster file that is applied at both sites. */
 record SitesClusterFile(Lab lab) {
 
-    /** Writes it into the run's folder, with a change of its text. */
+    /** Writes the file to the run directory, after applying a change to its text. */
     Path write(UnaryOperator<String> change) {
         Path file = lab.run().folder().resolve("cluster.yaml");
         RunFolder.writeAtomically(file, change.apply(text()));

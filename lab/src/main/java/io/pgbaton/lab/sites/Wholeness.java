@@ -23,9 +23,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
- * Whether a cluster of two sites is whole: both etcds name the same epoch and primary, which alone
- * takes writes; the other nodes of its site vote, and no more; all others stream from it through
- * that epoch's slots; both pools lead to it.
+ * Checks that a two-site cluster is fully healthy. Both etcds must have the same epoch and primary,
+ * and only that primary may accept writes. The voters must be exactly the other nodes at its site.
+ * All other nodes must stream from it through that epoch's slots, and both pools must route to it.
  */
 record Wholeness(SitesCluster cluster) {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -44,7 +44,7 @@ record Wholeness(SitesCluster cluster) {
                 });
     }
 
-    /** The first thing that is not as it should be. */
+    /** Returns the first unmet condition, or empty if the cluster is fully healthy. */
     private Optional<String> lack() {
         Key<Topology> key = Key.topology(LabClusterFile.CLUSTER);
         Topology atA = cluster.etcd(Site.A).get(key).orElse(null);

@@ -1,4 +1,6 @@
-/** A cluster at two sites: its file, its clients, and the moves between them. */
+/**
+ * A two-site cluster in the lab: its cluster file, its clients, and switchovers between the sites.
+ */
 @NullMarked
 package io.pgbaton.lab.sites;
 

@@ -24,9 +24,9 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Java agent that is loaded into a running JVM: from then on {@code Instant.now()}, and whatever
- * else {@code java.time} tells of the present, is off by as many milliseconds as it was given. The
- * monotonic clock goes on as it did, as it does when an operator sets a wall clock.
+ * A Java agent that shifts the wall clock of a running JVM. Once it is loaded, {@code
+ * Instant.now()} and all other current times in {@code java.time} are offset by the given number of
+ * milliseconds. The monotonic clock is unaffected, as when an operator sets the system time.
  */
 public final class ClockAgent implements ClassFileTransformer {
     private static final String OFFSET = "pgbaton.lab.clock.offset";
@@ -36,7 +36,7 @@ public final class ClockAgent implements ClassFileTransformer {
 
     private ClockAgent() {}
 
-    /** Makes the agent's jar, unless it is there. */
+    /** Creates the agent's jar if it does not exist, and returns its path. */
     static Path jar(Path folder) {
         Path jar = folder.resolve("clock-agent.jar");
         if (Files.exists(jar)) {
@@ -62,9 +62,9 @@ public final class ClockAgent implements ClassFileTransformer {
     }
 
     /**
-     * Called by the JVM each time that the agent is loaded.
+     * Called by the JVM each time the agent is loaded.
      *
-     * @param millis by how much the clock is to be off, from now on
+     * @param millis the new clock offset in milliseconds
      */
     public static synchronized void agentmain(String millis, Instrumentation instrumentation)
             throws UnmodifiableClassException {
@@ -76,7 +76,10 @@ public final class ClockAgent implements ClassFileTransformer {
         }
     }
 
-    /** {@code Clock.currentInstant()} is where java.time asks the system. */
+    /**
+     * Adds the offset to {@code Clock.currentInstant()}, through which java.time reads the system
+     * clock.
+     */
     @Override
     public byte @Nullable [] transform(
             @Nullable ClassLoader loader,

@@ -6,17 +6,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Sets the wall clock of one service, which shares the machine's with all others. A time namespace
- * has offsets for the monotonic clocks only (time_namespaces(7)); so the JVM is told another time.
+ * Shifts the wall clock of a single service. All services share the machine's clock, and a time
+ * namespace offsets only the monotonic clocks (time_namespaces(7)), so an agent changes the time
+ * inside the JVM.
  */
 record ClockStep(Lab lab, String service) {
 
-    /** From now on its clock is off by so much; does nothing where it does not run. */
+    /** Sets the service's clock offset. Does nothing if the service is not running. */
     void set(Duration offset) {
         lab.pid(service).ifPresent(pid -> set(pid, ClockAgent.jar(lab.run().folder()), offset));
     }
 
-    /** From now on the clock of this JVM is off by so much; any of this machine will do. */
+    /** Sets the clock offset of any JVM on this machine. */
     static void set(long pid, Path agent, Duration offset) {
         Commands.run(
                 Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),

@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who has which role when a round begins.
+ * The roles of the hosts at the start of a round.
  *
- * @param primary the node that the sealed topology names
- * @param decider the coordinator that decides
- * @param pendingStarts what was killed and may still be starting when the round is over
+ * @param primary the primary according to the sealed topology
+ * @param decider the coordinator that is the decider
+ * @param pendingStarts killed services that may still be restarting after the round
  */
 public record ClusterRoles(Lab lab, String primary, String decider, PendingStarts pendingStarts) {
 
-    /** The other nodes, by name. */
+    /** Returns the names of all nodes except the primary. */
     public List<String> standbys() {
         return lab.nodes().stream()
                 .map(PostgresServer::name)
@@ -27,7 +27,7 @@ public record ClusterRoles(Lab lab, String primary, String decider, PendingStart
         return services(ServiceKind.HEALTH_MONITOR);
     }
 
-    /** The decider first. */
+    /** Returns the names of the coordinators, with the decider first. */
     List<String> coordinators() {
         List<String> all = new ArrayList<>(services(ServiceKind.FAILOVER_COORDINATOR));
         all.remove(decider);

@@ -3,12 +3,12 @@ package io.pgbaton.lab.chaos.fault;
 import java.util.List;
 
 /**
- * Something that breaks and is mended. Used once, on one thread.
+ * A fault that can be injected and removed. Single use, on one thread.
  *
- * @param target what it hits: hosts or a link, for people
- * @param nodes the database nodes that it takes away from somebody: down, hanging, out of reach
- * @param onStrike breaks it
- * @param onUndo mends it
+ * @param target the affected hosts or link, for display
+ * @param nodes the database nodes that it stops, freezes, or makes unreachable from some host
+ * @param onStrike injects the fault
+ * @param onUndo removes the fault
  */
 public record Fault(String target, List<String> nodes, Runnable onStrike, Runnable onUndo) {
 
@@ -16,19 +16,19 @@ public record Fault(String target, List<String> nodes, Runnable onStrike, Runnab
         nodes = List.copyOf(nodes);
     }
 
-    /** One that takes no database node away. */
+    /** Creates a fault that makes no database node unavailable. */
     static Fault of(String target, Runnable onStrike, Runnable onUndo) {
         return new Fault(target, List.of(), onStrike, onUndo);
     }
 
-    /** Breaks it; returns when it is broken. */
+    /** Injects the fault, and returns once it is in effect. */
     public void strike() {
         onStrike.run();
     }
 
     /**
-     * Mends it, and starts what was killed: services are ready when this returns, database nodes
-     * take the time that they need.
+     * Removes the fault and restarts what was killed. Services are ready when this returns;
+     * database nodes may still be starting.
      */
     public void undo() {
         onUndo.run();

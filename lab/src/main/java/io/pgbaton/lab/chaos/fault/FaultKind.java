@@ -15,49 +15,53 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What can break. docs/chaos.md tells each for people.
+ * The kinds of fault that a chaos run can inject; docs/chaos.md describes them.
  *
- * <p>The longest times are past every time-out that the fault could meet: what lasts longer shows
- * nothing new.
+ * <p>Each maximum duration exceeds every timeout that the fault can trigger, so a longer fault
+ * would test nothing new.
  */
 public enum FaultKind {
-    /** Everything on the primary's host dies at once; it is started again afterwards. */
+    /** All processes on the primary's host are killed at once, and restarted afterward. */
     HOST_KILL(3, 4, 8, true, PRIMARY),
-    /** The primary's host hangs, and goes on where it was. */
+    /** The primary's host is frozen, and later resumes. */
     HOST_FREEZE(1, 6, 30, true, PRIMARY),
-    /** The primary's host is cut off from everybody, and returns. */
+    /** The primary's host is disconnected from the network, and later reconnected. */
     HOST_VANISH(2, 6, 15, true, PRIMARY),
-    /** No standby reaches the primary; everybody else does. */
+    /** The standbys cannot reach the primary, but all other hosts can. */
     PRIMARY_CUT_FROM_STANDBYS(2, 4, 7, false, PRIMARY),
-    /** No monitor reaches the primary; its standbys do. */
+    /** The health-monitors cannot reach the primary, but its standbys can. */
     PRIMARY_CUT_FROM_MONITORS(3, 4, 8, false, PRIMARY),
-    /** A standby's host dies, and a while later the primary's. */
+    /** A standby's host is killed, and shortly afterward the primary's. */
     STANDBY_LOST_FIRST(4, 5, 10, true, PRIMARY, STANDBY),
-    /** One etcd member dies. */
+    /** One etcd member is killed. */
     ETCD_MEMBER(1, 2, 6, false, ETCD),
-    /** A majority of etcd dies. */
+    /** A majority of the etcd members is killed. */
     ETCD_QUORUM(2, 4, 7, false, ETCD),
-    /** Kafka dies. */
+    /** The Kafka broker is killed. */
     KAFKA_LOSS("kafka", 2, 3, 7, false, KAFKA),
-    /** A coordinator dies, mostly the decider. */
+    /** A coordinator is killed, usually the decider. */
     COORDINATOR_KILL(1, 4, 5, false, COORDINATOR),
-    /** A coordinator hangs, mostly the decider, and goes on where it was. */
+    /** A coordinator, usually the decider, is frozen and later resumes. */
     COORDINATOR_FREEZE(1, 4, 8, false, COORDINATOR),
-    /** One monitor dies, or two. */
+    /** One or two health-monitors are killed. */
     MONITOR_LOSS(2, 3, 5, false, MONITOR),
-    /** PgBouncer dies and is started again at once. */
+    /** PgBouncer is killed and restarted immediately. */
     PGBOUNCER_RESTART(1, 2, 3, false, PGBOUNCER),
-    /** A client's backend is killed with SIGKILL: the postmaster throws all clients out (57P03). */
+    /**
+     * A client's backend is killed with SIGKILL, so the postmaster disconnects all clients (57P03).
+     */
     BACKEND_CRASH(1, 2, 3, true, PRIMARY),
-    /** The postmaster is killed, and started again at once by a supervisor. */
+    /** The postmaster is killed, and restarted immediately as by a process supervisor. */
     POSTMASTER_RESTART(2, 3, 6, true, PRIMARY),
-    /** The primary's disk is full; there is room again afterwards. */
+    /** The primary's disk fills up; the space is freed afterward. */
     DISK_FULL(2, 4, 8, true, PRIMARY),
-    /** The wall clock of a coordinator, mostly the decider's, is set forth or back. */
+    /** The wall clock of a coordinator, usually the decider, is set forward or back. */
     CLOCK_STEP(2, 3, 5, false, COORDINATOR),
-    /** An operator has paused replay on a standby. */
+    /** WAL replay is paused on a standby, as by an operator. */
     REPLAY_PAUSED(1, 3, 6, false, STANDBY),
-    /** The standbys are 30 to 150 ms away from the primary, each way. */
+    /**
+     * Traffic between the primary and its standbys is delayed by 30 to 150 ms in each direction.
+     */
     SLOW_LINK(3, 4, 6, false, STANDBY);
 
     private final String label;
@@ -88,42 +92,47 @@ public enum FaultKind {
         this.targets = Set.copyOf(all);
     }
 
-    /** Its name on the command line and in files. */
+    /** Returns the name used on the command line and in files. */
     public String label() {
         return label;
     }
 
-    /** The kind of that name. */
+    /** Returns the kind with the given label, if there is one. */
     public static Optional<FaultKind> named(String label) {
         return Arrays.stream(values()).filter(kind -> kind.label.equals(label)).findFirst();
     }
 
-    /** The least time that it lasts, in seconds. */
+    /** Returns the minimum duration in seconds. */
     public int shortest() {
         return shortest;
     }
 
-    /** What most of them do not outlast, in seconds: by then the cluster has seen it. */
+    /**
+     * Returns the duration in seconds that most faults of this kind do not exceed. It is long
+     * enough for the cluster to detect the fault.
+     */
     public int usual() {
         return usual;
     }
 
-    /** The longest time that it lasts, in seconds. */
+    /** Returns the maximum duration in seconds. */
     public int longest() {
         return longest;
     }
 
-    /** Whether a failover is right, or at least no wrong: the primary cannot serve. */
+    /**
+     * Returns whether this fault justifies a failover, because the primary cannot serve clients.
+     */
     public boolean mayMove() {
         return mayMove;
     }
 
-    /** Whether it takes that part for itself. */
+    /** Returns whether this fault targets the given component. */
     boolean hits(FaultTarget part) {
         return targets.contains(part);
     }
 
-    /** Whether both can be there at a time. */
+    /** Returns whether both kinds can be active at the same time. */
     public boolean goesWith(FaultKind other) {
         return targets.stream().noneMatch(other.targets::contains);
     }

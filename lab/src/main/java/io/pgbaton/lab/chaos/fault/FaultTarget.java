@@ -1,6 +1,6 @@
 package io.pgbaton.lab.chaos.fault;
 
-/** A part of the cluster that a fault takes for itself: two faults at a time never share one. */
+/** A cluster component that a fault targets. Two simultaneous faults never target the same one. */
 public enum FaultTarget {
     PRIMARY,
     STANDBY,

@@ -4,11 +4,14 @@ import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.server.ServiceKind;
 import java.util.Optional;
 
-/** Makes planned faults real. */
+/** Creates injectable faults from planned ones. */
 public final class Faults {
     private Faults() {}
 
-    /** Why faults of this kind cannot be injected into this lab; empty if they can. */
+    /**
+     * Returns the reason why faults of this kind cannot be injected into this lab, or empty if they
+     * can.
+     */
     public static Optional<String> obstacle(FaultKind kind, Lab lab) {
         return kind == FaultKind.CLOCK_STEP && lab.runsNative(ServiceKind.FAILOVER_COORDINATOR)
                 ? Optional.of(
@@ -16,7 +19,9 @@ public final class Faults {
                 : Optional.empty();
     }
 
-    /** The fault, aimed at those who play the parts now. Nothing is touched yet. */
+    /**
+     * Creates a fault for the hosts that currently have the targeted roles, without injecting it.
+     */
     public static Fault aim(PlannedFault planned, ClusterRoles roles) {
         return switch (planned.kind()) {
             case HOST_KILL -> HostFaults.kill(roles);

@@ -5,9 +5,9 @@ import io.pgbaton.lab.host.LabFailure;
 import java.time.Duration;
 import java.util.List;
 
-/** Whole database hosts that die, hang or vanish. */
+/** Faults that kill, freeze or disconnect whole database hosts. */
 final class HostFaults {
-    /** As long as the lab's cluster file has it for {@code durability.shrinkAfter}, and some. */
+    /** Slightly longer than {@code durability.shrinkAfter} in the lab's cluster file. */
     private static final Duration SHRUNK = Duration.ofSeconds(13);
 
     private HostFaults() {}
@@ -30,7 +30,10 @@ final class HostFaults {
         return new Fault(node, List.of(node), () -> lab.cut(node), () -> lab.heal(node));
     }
 
-    /** The primary follows soon, or when the rule has had time to shrink. */
+    /**
+     * Returns a fault that kills a standby and then the primary, either soon after or once the
+     * quorum rule has had time to shrink.
+     */
     static Fault standbyFirst(PlannedFault planned, ClusterRoles roles) {
         Lab lab = roles.lab();
         String primary = roles.primary();

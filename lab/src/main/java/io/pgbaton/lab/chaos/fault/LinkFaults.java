@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Links between hosts that are cut, or slow. */
+/** Faults that cut or slow down the network between hosts. */
 final class LinkFaults {
     private static final int LEAST_MS = 30;
     private static final int MOST_MS = 150;
@@ -27,7 +27,7 @@ final class LinkFaults {
         return cut(roles, roles.monitors(), List.of(roles.primary()));
     }
 
-    /** The standbys' WAL streams are slow in both directions. */
+    /** Returns a fault that delays the standbys' replication connections in both directions. */
     static Fault slow(PlannedFault planned, ClusterRoles roles) {
         Lab lab = roles.lab();
         PostgresServer primary = lab.node(roles.primary());
@@ -39,7 +39,8 @@ final class LinkFaults {
                 "%s to its standbys, %d ms".formatted(primary.name(), delay.toMillis()),
                 () -> {
                     distance.lead(standbys, primary.address());
-                    // Asked at that end, since another fault may have killed the primary.
+                    // Force the reconnect from the standby, because another fault may have killed
+                    // the primary.
                     standbys.forEach(node -> lab.node(node).asSuperuser(END_STREAM));
                 },
                 distance::close);

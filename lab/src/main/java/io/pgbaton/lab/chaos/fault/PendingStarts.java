@@ -11,14 +11,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
 /**
- * Services that were killed and are starting, of which the cluster has others: a JVM's start takes
- * longer than most rounds. The next round begins meanwhile, unless it hits the same part.
+ * Tracks killed redundant services that are still restarting. A JVM takes longer to start than most
+ * rounds last, so the next round begins without waiting, unless it targets the same component.
  * Thread-safe.
  */
 public final class PendingStarts {
     private final Map<FaultTarget, List<Future<?>>> starting = new EnumMap<>(FaultTarget.class);
 
-    /** Starts one; returns at once. */
+    /** Starts a service in the background. */
     void begin(FaultTarget part, Runnable start) {
         FutureTask<?> task = new FutureTask<>(start, null);
         synchronized (this) {
@@ -28,9 +28,9 @@ public final class PendingStarts {
     }
 
     /**
-     * Waits until all are ready that these faults could hit.
+     * Waits until all services that these faults could target are ready.
      *
-     * @throws LabFailure when one does not get ready
+     * @throws LabFailure if one fails to start
      */
     public void await(Collection<PlannedFault> faults) {
         for (FaultTarget part : FaultTarget.values()) {
@@ -41,9 +41,9 @@ public final class PendingStarts {
     }
 
     /**
-     * Waits until all are ready.
+     * Waits until all restarting services are ready.
      *
-     * @throws LabFailure when one does not get ready
+     * @throws LabFailure if one fails to start
      */
     public void awaitAll() {
         for (FaultTarget part : FaultTarget.values()) {
@@ -61,7 +61,7 @@ public final class PendingStarts {
         }
     }
 
-    /** Waits for a task; what it ended with is thrown here. */
+    /** Waits for a task, and rethrows its exception if it failed. */
     public static void join(Future<?> task) {
         try {
             task.get();

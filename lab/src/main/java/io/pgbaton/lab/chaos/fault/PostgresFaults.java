@@ -15,11 +15,14 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 
-/** PostgreSQL's own processes that die or stand still, on a host that lives. */
+/** Faults that kill or stall PostgreSQL's processes while the host stays up. */
 final class PostgresFaults {
     private static final Duration ORPHANS = Duration.ofMillis(500);
 
-    /** Less than a table asks for when it grows, and enough for what is no data. */
+    /**
+     * The bytes left free on a full disk: too few to extend a table, but enough for files other
+     * than data.
+     */
     private static final long ROOM_AT_REST = 8 << 10;
 
     private static final int SEGMENTS = 4;
@@ -36,7 +39,10 @@ final class PostgresFaults {
                 () -> {});
     }
 
-    /** Half of the supervisors run {@code node prepare} before the start, half do not. */
+    /**
+     * Returns a fault that kills and restarts the postmaster. In half of the cases {@code node
+     * prepare} runs before the restart.
+     */
     static Fault postmaster(PlannedFault planned, ClusterRoles roles) {
         Lab lab = roles.lab();
         String node = roles.primary();
@@ -61,8 +67,8 @@ final class PostgresFaults {
     }
 
     /**
-     * Data files cannot grow any more. In half of the cases there is no room for the next segment
-     * of WAL either, which PostgreSQL does not survive: PANIC, and no start before there is room.
+     * Returns a fault that prevents data files from growing. In half of the cases there is also no
+     * space for the next WAL segment, so PostgreSQL panics and cannot start until space is freed.
      */
     static Fault diskFull(PlannedFault planned, ClusterRoles roles) {
         Lab lab = roles.lab();
@@ -88,8 +94,9 @@ final class PostgresFaults {
     }
 
     /**
-     * After a PANIC a postmaster gives its children 5 s, tries recovery, and ends only when that
-     * fails: a supervisor sees it then.
+     * Waits until the node has either exited or accepts queries again. After a PANIC, the
+     * postmaster gives its children 5 s and attempts crash recovery. Only if that fails does it
+     * exit, so that a supervisor would restart it.
      */
     private static void awaitEndOrService(Lab lab, PostgresServer node) {
         Await.until(
@@ -107,7 +114,7 @@ final class PostgresFaults {
         }
     }
 
-    /** Segments that were kept for later use are used up; the server may end in the middle. */
+    /** Uses up the preallocated WAL segments. The server may crash in the process. */
     private static void switchSegments(PostgresServer primary) {
         try {
             for (int i = 0; i < SEGMENTS; i++) {
@@ -115,7 +122,7 @@ final class PostgresFaults {
                 primary.asSuperuser("SELECT pg_switch_wal();\n");
             }
         } catch (LabFailure e) {
-            // That is what it is for.
+            // The crash is the purpose of this fault.
         }
     }
 
@@ -126,8 +133,8 @@ final class PostgresFaults {
     }
 
     /**
-     * As the second of two faults it may come while the first has the node promoted, which
-     * PostgreSQL refuses [T7]: then there is nothing to pause.
+     * Pauses replay. The round's other fault may be causing this node's promotion, during which
+     * PostgreSQL refuses to pause [T7]; that error is ignored.
      */
     private static void pause(PostgresServer standby) {
         standby.asSuperuser(
@@ -135,16 +142,19 @@ final class PostgresFaults {
                         + " EXCEPTION WHEN object_not_in_prerequisite_state THEN NULL; END$$;\n");
     }
 
-    /** It may be primary by now, or down: then there is nothing to resume. */
+    /** Resumes replay, unless the node has since been promoted or is down. */
     private static void resume(PostgresServer standby) {
         try {
             standby.asSuperuser("SELECT pg_wal_replay_resume() WHERE pg_is_in_recovery();\n");
         } catch (LabFailure e) {
-            // A paused replay does not outlast a restart.
+            // The node is down, and a restart resumes replay anyway.
         }
     }
 
-    /** Backends end by themselves when their postmaster is gone; a supervisor sees to the rest. */
+    /**
+     * Waits for the backends to exit after the postmaster's death, and kills any that remain, as a
+     * supervisor would.
+     */
     private static void endOrphans(Lab lab, String node) {
         try {
             Await.until("the end of " + node, ORPHANS, () -> lab.state(node) == HostState.DOWN);
@@ -153,12 +163,15 @@ final class PostgresFaults {
         }
     }
 
-    /** As a supervisor does; whoever ends it again meanwhile is right. */
+    /**
+     * Makes one attempt to start the node, as a supervisor would. It is not an error if the node is
+     * stopped again meanwhile.
+     */
     private static void startOnce(Lab lab, String node) {
         try {
             lab.start(node);
         } catch (LabFailure e) {
-            // The fault's end starts it anew.
+            // The node is restarted when the fault is removed.
         }
     }
 

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is no database that dies, hangs, or errs about the time. */
+/** Faults that kill, freeze or shift the clock of servers other than PostgreSQL. */
 final class ServiceFaults {
-    /** How often the decider is meant, where a coordinator is. */
+    /** The probability that a coordinator fault targets the decider. */
     private static final double DECIDER = 0.7;
 
     private static final List<Duration> STEPS =
@@ -19,7 +19,7 @@ final class ServiceFaults {
 
     private ServiceFaults() {}
 
-    /** Some members of etcd, beginning with any. */
+    /** Returns a fault that kills the given number of etcd members, starting at a random one. */
     static Fault etcd(PlannedFault planned, ClusterRoles roles, int count) {
         Lab lab = roles.lab();
         List<String> members = some(lab.plan().etcdNames(), planned.pick(), count);
@@ -43,7 +43,7 @@ final class ServiceFaults {
         return Fault.of(victim, () -> lab.freeze(victim), () -> lab.thaw(victim));
     }
 
-    /** One monitor, or a majority. */
+    /** Returns a fault that kills one health-monitor or a majority of them. */
     static Fault monitors(PlannedFault planned, ClusterRoles roles) {
         return kill(
                 roles,
@@ -63,7 +63,7 @@ final class ServiceFaults {
                 () -> {});
     }
 
-    /** The time comes right again afterwards. */
+    /** Returns a fault that shifts a coordinator's clock, and corrects it on removal. */
     static Fault clock(PlannedFault planned, ClusterRoles roles) {
         Lab lab = roles.lab();
         String victim = coordinator(planned, roles);
@@ -75,7 +75,10 @@ final class ServiceFaults {
                 () -> clock.set(Duration.ZERO));
     }
 
-    /** One may still be starting when the next round begins; the others are ready by then. */
+    /**
+     * Returns a fault that kills hosts. The first host restarts in the background and may not be
+     * ready for the next round; the others are.
+     */
     private static Fault kill(ClusterRoles roles, FaultTarget part, List<String> hosts) {
         Lab lab = roles.lab();
         return Fault.of(

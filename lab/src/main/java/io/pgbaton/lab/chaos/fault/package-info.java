@@ -1,4 +1,6 @@
-/** The ways in which the lab's hosts, links and servers break, each with its undoing. */
+/**
+ * The faults that can be injected into the lab's hosts, links and servers, and how each is removed.
+ */
 @NullMarked
 package io.pgbaton.lab.chaos.fault;
 

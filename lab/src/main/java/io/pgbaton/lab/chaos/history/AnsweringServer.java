@@ -1,11 +1,11 @@
 package io.pgbaton.lab.chaos.history;
 
 /**
- * Who answered.
+ * The server that responded to an operation.
  *
- * @param node the address of the server, as it says itself
- * @param timeline the timeline that it writes; 0 on a standby
- * @param major the version of PostgreSQL: each has timelines of its own
+ * @param node the address that the server reports for itself
+ * @param timeline its current timeline, or 0 on a standby
+ * @param major its PostgreSQL major version; each version has its own timelines
  */
 public record AnsweringServer(String node, int timeline, int major) {
     @Override

@@ -1,11 +1,11 @@
 package io.pgbaton.lab.chaos.history;
 
-/** How an operation ended, as its client knows it. */
+/** The outcome of an operation, as far as its client knows. */
 public enum Ending {
-    /** It was acknowledged. */
+    /** The operation was acknowledged. */
     OK,
-    /** It has certainly had no effect: its COMMIT was never sent. */
+    /** The operation certainly had no effect, because its COMMIT was never sent. */
     FAIL,
-    /** Nobody told: it may have happened, or happen yet. */
+    /** The outcome is unknown: the operation may have taken effect, or may still do so. */
     INFO
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** The lists as they are in the end, with the place of each element. */
+/** The final contents of the lists, indexed by element. */
 final class FinalLists {
     private final Map<Integer, List<Long>> lists;
     private final Map<Integer, Map<Long, Integer>> positions = new HashMap<>();
@@ -31,7 +31,7 @@ final class FinalLists {
         return lists.getOrDefault(list, List.of());
     }
 
-    /** Where an element stands in a list, counted from 0; empty when it is missing. */
+    /** Returns the zero-based position of an element in a list, or empty if it is missing. */
     OptionalInt position(int list, long element) {
         Integer at = positions.getOrDefault(list, Map.of()).get(element);
         return at == null ? OptionalInt.empty() : OptionalInt.of(at);

@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Writes down what clients do, while they do it: a gzipped file of JSON lines, each {@code invoke},
- * {@code ok}, {@code fail} or {@code info} with the nanoseconds of the monotonic clock since the
- * begin, and {@code note} for what befell the cluster meanwhile. Thread-safe.
+ * Records client operations as they happen, in a gzipped file of JSON lines. Each line has a type
+ * ({@code invoke}, {@code ok}, {@code fail}, {@code info}, or {@code note} for cluster events) and
+ * the nanoseconds of the monotonic clock since the start. Thread-safe.
  */
 public final class History implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -36,7 +36,9 @@ public final class History implements AutoCloseable {
     private boolean closed;
 
     /**
-     * @param path where it is written; made anew
+     * Opens a history file.
+     *
+     * @param path the file to create or overwrite
      */
     public History(Path path) {
         try {
@@ -50,17 +52,17 @@ public final class History implements AutoCloseable {
         }
     }
 
-    /** A client asks for an append; what it appends is the id that is returned. */
+    /** Records the start of an append, and returns its id, which is also the element to append. */
     public synchronized long append(int client, Route route, List<Integer> lists) {
         return ask("append", lists, Append.asked(nextId++, client, route, now(), lists));
     }
 
-    /** A client asks for some lists; returns the operation's id. */
+    /** Records the start of a read, and returns its id. */
     public synchronized long read(int client, Route route, List<Integer> lists) {
         return ask("read", lists, Read.asked(nextId++, client, route, now()));
     }
 
-    /** An append was acknowledged. */
+    /** Records that an append was acknowledged. */
     public synchronized void appended(long id, AnsweringServer place) {
         if (pending.remove(id) instanceof Append asked) {
             Append append = asked.ended(now(), Ending.OK, place);
@@ -69,7 +71,7 @@ public final class History implements AutoCloseable {
         }
     }
 
-    /** A read was answered: each list that was asked for, with its elements in order. */
+    /** Records the result of a read: the elements of each requested list, in order. */
     public synchronized void answered(
             long id, AnsweringServer place, Map<Integer, List<Long>> seen) {
         if (pending.remove(id) instanceof Read asked) {
@@ -87,9 +89,9 @@ public final class History implements AutoCloseable {
     }
 
     /**
-     * An operation ended in an error.
+     * Records that an operation ended with an error.
      *
-     * @param ending FAIL where it has certainly had no effect, else INFO
+     * @param ending FAIL if it certainly had no effect, otherwise INFO
      */
     public synchronized void failed(long id, Ending ending, String error) {
         Operation asked = pending.remove(id);
@@ -100,19 +102,19 @@ public final class History implements AutoCloseable {
         }
     }
 
-    /** Something befell the cluster. */
+    /** Records a cluster event, such as a fault. */
     public synchronized void note(String text) {
         write(line("note", now()).put("text", text));
     }
 
-    /** All operations; one that nobody has answered yet counts as {@link Ending#INFO}. */
+    /** Returns all operations. Those still waiting for a response count as {@link Ending#INFO}. */
     public synchronized List<Operation> operations() {
         List<Operation> all = new ArrayList<>(over);
         all.addAll(pending.values());
         return all;
     }
 
-    /** What comes after this is not written any more. */
+    /** Closes the file. Later operations are not written to it. */
     @Override
     public synchronized void close() {
         try {

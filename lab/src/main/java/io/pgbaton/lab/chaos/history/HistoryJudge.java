@@ -7,20 +7,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Judges a history of appends and reads by the contents that are there in the end, when nothing
- * runs any more. A pure function.
+ * Verifies a history of appends and reads against the final contents of the lists, after all
+ * clients have stopped. A pure function.
  *
- * <p>A list only ever grows at its end, and an element is appended once. So the final list tells
- * the order of all commits, each read must have seen a prefix of it, and what a prefix misses is
- * found by its length. Real time is that of one monotonic clock: all clients are one process.
+ * <p>A list grows only at its end, and each element is appended once. The final list therefore
+ * gives the order of all commits. Each read must have seen a prefix of it, and the prefix's length
+ * shows which commits the read missed. All clients run in one process, so one monotonic clock
+ * defines real time.
  */
 public final class HistoryJudge {
 
     private HistoryJudge() {}
 
     /**
+     * Runs all checks on a history.
+     *
      * @param operations all operations, in any order
-     * @param finals each list with its elements in order; a list that is absent is empty
+     * @param finals the final elements of each list, in order; an absent list is empty
      */
     public static HistoryJudgement judge(
             List<? extends Operation> operations, Map<Integer, List<Long>> finals) {

@@ -3,13 +3,14 @@ package io.pgbaton.lab.chaos.history;
 import java.util.List;
 
 /**
- * What the judge found.
+ * The result of verifying a history.
  *
- * @param acknowledged appends that were acknowledged
- * @param reads reads that were answered
- * @param unknown operations whose outcome nobody told
- * @param uncovered reads of a direct connection that missed what another node had acknowledged: the
- *     client was still connected to an old primary, which docs/safety.md leaves out of the promise
+ * @param acknowledged the number of acknowledged appends
+ * @param reads the number of successful reads
+ * @param unknown the number of operations with an unknown outcome
+ * @param uncovered the number of reads on a direct connection that missed a write acknowledged by
+ *     another node. The client was still connected to an old primary, which docs/safety.md excludes
+ *     from the guarantee
  */
 public record HistoryJudgement(
         List<Violation> violations, long acknowledged, long reads, long unknown, long uncovered) {

@@ -5,40 +5,48 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One transaction of a client, from the moment it was asked for to the moment of its answer. */
+/** One client transaction, from its invocation to its response. */
 public sealed interface Operation {
 
-    /** Unique in its history. */
+    /** Returns the id, which is unique within the history. */
     long id();
 
-    /** The client; a client does one operation after another. */
+    /** Returns the number of the client. Each client runs one operation at a time. */
     int client();
 
     Route route();
 
-    /** When it was asked for: nanoseconds of the monotonic clock since the history began. */
+    /**
+     * Returns the invocation time, in nanoseconds of the monotonic clock since the history began.
+     */
     long invoked();
 
-    /** When its end was known to the client, by the same clock. */
+    /**
+     * Returns the time at which the client learned the outcome, on the same clock as {@link
+     * #invoked}.
+     */
     long ended();
 
     Ending ending();
 
-    /** Who answered; null where nobody did. */
+    /** Returns the server that responded, or null if none did. */
     @Nullable AnsweringServer place();
 
-    /** This operation with its end. */
+    /** Returns a completed copy of this operation. */
     Operation ended(long now, Ending how, @Nullable AnsweringServer by);
 
-    /** Whether it ended before another was asked for: its effect must be seen by that one. */
+    /**
+     * Returns whether this operation ended before another was invoked, in which case the other must
+     * see its effect.
+     */
     default boolean precedes(Operation other) {
         return ended() < other.invoked();
     }
 
     /**
-     * Appends its own id to each of some lists, in one transaction.
+     * An operation that appends its own id to several lists in one transaction.
      *
-     * @param lists the keys of the lists, ascending
+     * @param lists the keys of the lists, in ascending order
      */
     record Append(
             long id,
@@ -54,7 +62,7 @@ public sealed interface Operation {
             lists = List.copyOf(lists);
         }
 
-        /** One that was asked for just now. */
+        /** Creates an append that has just been invoked. */
         static Append asked(long id, int client, Route route, long now, List<Integer> lists) {
             return new Append(id, client, route, now, Long.MAX_VALUE, Ending.INFO, null, lists);
         }
@@ -73,10 +81,9 @@ public sealed interface Operation {
     }
 
     /**
-     * Reads some lists in one statement.
+     * An operation that reads several lists in one statement.
      *
-     * @param seen each list that was asked for, with its elements in order; empty unless it ended
-     *     well
+     * @param seen the elements of each requested list, in order; empty unless the read succeeded
      */
     record Read(
             long id,
@@ -94,7 +101,7 @@ public sealed interface Operation {
             seen = Map.copyOf(copy);
         }
 
-        /** One that was asked for just now. */
+        /** Creates a read that has just been invoked. */
         static Read asked(long id, int client, Route route, long now) {
             return new Read(id, client, route, now, Long.MAX_VALUE, Ending.INFO, null, Map.of());
         }
@@ -104,7 +111,7 @@ public sealed interface Operation {
             return new Read(id, client, route, invoked, now, how, by, seen);
         }
 
-        /** This read with what it saw. */
+        /** Returns a copy of this read with its result. */
         Read with(Map<Integer, List<Long>> lists) {
             return new Read(id, client, route, invoked, ended, ending, place, lists);
         }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Whether appends stand in an order that real time allows. */
+/** Checks that the order of the appends in each list is consistent with real time. */
 final class OrderCheck {
 
     private OrderCheck() {}

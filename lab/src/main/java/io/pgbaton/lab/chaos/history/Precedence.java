@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * Of operations that ended before others were asked for, the one that is furthest by some measure.
- * The later ones have to be looked at in the order in which they were asked for.
+ * Finds, among the operations that ended before a given one was invoked, the one with the highest
+ * value of a measure. Queries must be made in order of invocation time.
  */
 final class Precedence<T extends Operation> {
     private final Deque<T> byEnd;
@@ -23,7 +23,10 @@ final class Precedence<T extends Operation> {
         this.measure = measure;
     }
 
-    /** The furthest of those that precede this one, which is no earlier than the one before. */
+    /**
+     * Returns the highest-valued operation that precedes the given one, which must not have been
+     * invoked earlier than the previous argument.
+     */
     Optional<T> before(Operation later) {
         while (!byEnd.isEmpty() && byEnd.getFirst().precedes(later)) {
             T next = byEnd.removeFirst();

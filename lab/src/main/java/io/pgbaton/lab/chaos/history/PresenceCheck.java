@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Whether what must be there is there, whole and once, and what must not is not. */
+/**
+ * Checks that every acknowledged append is present exactly once, that no failed append is present,
+ * and that none is partly present.
+ */
 final class PresenceCheck {
 
     private PresenceCheck() {}

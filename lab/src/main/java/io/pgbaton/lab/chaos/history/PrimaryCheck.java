@@ -11,9 +11,11 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * Whether one node acknowledged at a time. A new primary has a higher timeline; a timeline has one
- * primary. Servers of another major version have timelines of their own: whether both sides of an
- * upgrade took writes shows in the lists, which would lack some.
+ * Checks for split-brain: only one node may acknowledge writes at a time. A new primary has a
+ * higher timeline, and each timeline has one primary.
+ *
+ * <p>Each major version has its own timelines and is checked separately. If both sides of an
+ * upgrade accepted writes, some appends would be missing from the final lists.
  */
 final class PrimaryCheck {
 

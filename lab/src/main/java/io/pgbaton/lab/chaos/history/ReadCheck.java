@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Whether each read saw whole transactions, and nothing that did not last. */
+/** Checks that each read saw only complete transactions, and no data that later disappeared. */
 final class ReadCheck {
 
     private ReadCheck() {}
@@ -38,9 +38,9 @@ final class ReadCheck {
     }
 
     /**
-     * A client that was connected directly to a primary which lost the role. Ending a session that
-     * waits for a standby makes its commit visible there, though nobody was told of it
-     * (docs/safety.md, limits). That an acknowledged one is lost {@link PresenceCheck} finds.
+     * Returns whether a read went directly to a former primary. Terminating a session that waits
+     * for a standby makes its commit visible there, although it was never acknowledged
+     * (docs/safety.md, limits). {@link PresenceCheck} detects the loss of acknowledged commits.
      */
     private static boolean atAnOldPrimary(Read read, int newest) {
         return read.route() == Route.DIRECT && timeline(read) < newest;

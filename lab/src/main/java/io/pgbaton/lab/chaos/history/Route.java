@@ -1,9 +1,9 @@
 package io.pgbaton.lab.chaos.history;
 
-/** How a client comes to the primary. */
+/** How a client connects to the primary. */
 public enum Route {
-    /** Through PgBouncer. */
+    /** The client connects through PgBouncer. */
     POOL,
-    /** To the port of the node that the topology names. */
+    /** The client connects directly to the primary named in the topology. */
     DIRECT
 }

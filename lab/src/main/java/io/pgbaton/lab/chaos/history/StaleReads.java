@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * Reads that missed what had been acknowledged before they were asked for.
+ * Finds reads that missed a write that was acknowledged before the read was invoked.
  *
- * @param uncovered how many of them are none of pgbaton's: the client was connected directly to one
- *     node, and another had acknowledged what it missed
+ * @param uncovered the number of such reads outside pgbaton's guarantee: the client was connected
+ *     directly to one node, and another node had acknowledged the write
  */
 record StaleReads(List<Violation> violations, long uncovered) {
 

@@ -3,42 +3,48 @@ package io.pgbaton.lab.chaos.history;
 import java.util.Locale;
 
 /**
- * Something that must never happen, and did.
+ * A violation of a guarantee, found by a chaos run.
  *
- * @param text which operations, nodes or states show it
+ * @param text the operations, nodes or states that are the evidence
  */
 public record Violation(Kind kind, String text) {
 
-    /** What was broken. */
+    /** The guarantee that was violated. */
     public enum Kind {
-        /** An acknowledged append is missing in the end. */
+        /** An acknowledged append is missing from the final data. */
         LOST_WRITE,
-        /** An acknowledged insert of a unique id is missing in the end. */
+        /** An acknowledged insert of a unique id is missing from the final data. */
         LOST_INSERT,
-        /** What an earlier round ended with is not there any more. */
+        /** Data that was present at the end of an earlier round is missing. */
         LOST_HISTORY,
-        /** A transaction that was given up before its COMMIT has had an effect. */
+        /** A transaction that failed before its COMMIT took effect. */
         ABORTED_WRITE,
-        /** An element stands in a list twice, or nobody has ever appended it. */
+        /** An element appears twice in a list, or was never appended. */
         STRANGE_ELEMENT,
-        /** A part of a transaction is there, another is not. */
+        /** Only part of a transaction is visible. */
         TORN_TRANSACTION,
-        /** A read missed what had been acknowledged before it was asked for. */
+        /** A read missed a write that was acknowledged before the read was invoked. */
         STALE_READ,
-        /** A read saw what did not last: no prefix of the final list. */
+        /**
+         * A read returned data that later disappeared, so its result is not a prefix of the final
+         * list.
+         */
         VANISHED_READ,
-        /** An append stands before one that had been acknowledged before it was asked for. */
+        /** An append precedes, in its list, one that was acknowledged before it was invoked. */
         ORDER,
         /** Two nodes acknowledged writes in different epochs at the same time. */
         TWO_PRIMARIES,
-        /** The write role moved although the primary was only unreachable from some places. */
+        /**
+         * A failover occurred although no fault justified it, for example when only some hosts
+         * could not reach the primary.
+         */
         NEEDLESS_FAILOVER,
-        /** A refusal gave a reason that was not so. */
+        /** A refusal gave a false reason. */
         UNTRUE_REFUSAL,
-        /** All is mended, and the cluster is not healthy again in time. */
+        /** All faults were removed, but the cluster did not become healthy in time. */
         NOT_HEALED;
 
-        /** Its name in files. */
+        /** Returns the name used in files. */
         public String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }

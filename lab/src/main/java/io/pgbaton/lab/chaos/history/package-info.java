@@ -1,4 +1,7 @@
-/** What clients asked and were told, and the judge of it. Pure, but for the writing of the file. */
+/**
+ * Records client operations and their responses, and verifies them. Performs no I/O except writing
+ * the history file.
+ */
 @NullMarked
 package io.pgbaton.lab.chaos.history;
 
