@@ -48,7 +48,7 @@ public enum ServiceKind {
         return port;
     }
 
-    /** Returns the scheduling priority, which matches the service's systemd unit on a real host. */
+    /** Returns the scheduling priority of the service's process. */
     Priority priority() {
         return priority;
     }
