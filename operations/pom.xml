@@ -53,7 +53,7 @@
       <!-- ./mvnw -Pmutation -pl events,cluster,http,operations,failover-coordinator verify -->
       <id>mutation</id>
       <properties>
-        <!-- -Dmutation.classes=...: some of them only -->
+        <!-- Set -Dmutation.classes=... to mutate only some of these classes. -->
         <mutation.classes>io.pgbaton.operations.readiness.*</mutation.classes>
       </properties>
       <build>
@@ -66,7 +66,7 @@
                 <param>${mutation.classes}</param>
               </targetClasses>
               <excludedClasses>
-                <!-- They ask servers. -->
+                <!-- These classes query real servers. -->
                 <param>*Reader</param>
               </excludedClasses>
               <targetTests>

@@ -27,7 +27,10 @@ import java.util.TreeSet;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 
-/** What a native executable may look into has each class that is written as JSON, and no other. */
+/**
+ * Verifies that the native image's reflection configuration lists exactly the classes that are
+ * serialized as JSON.
+ */
 class NativeReflectionTest {
 
     private static final String LIST =
@@ -52,7 +55,7 @@ class NativeReflectionTest {
         add(MeasuredSwitchover.class, written);
         add(TakenBackup.class, written);
         Arrays.stream(SiteNote.class.getPermittedSubclasses()).forEach(note -> add(note, written));
-        // Two of them are compared by their JSON when a cluster file is applied.
+        // // Two cluster specs are compared by their JSON when a cluster file is applied.
         add(ClusterSpec.class, written);
         add(MonitorClient.Answer.class, written);
 

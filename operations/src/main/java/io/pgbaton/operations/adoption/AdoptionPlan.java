@@ -4,22 +4,22 @@ import io.pgbaton.cluster.domain.DurabilityRule;
 import java.util.List;
 import java.util.Map;
 
-/** Whether a cluster can be taken over, and what that would change. */
+/** Says whether pgbaton can adopt an existing cluster, and what the adoption would change. */
 public sealed interface AdoptionPlan {
 
     /**
-     * It can.
+     * The cluster can be adopted.
      *
-     * @param rule the rule of epoch 1
-     * @param changes every change, a line each, in the order they would be made
+     * @param rule the quorum rule of the epoch that the adoption begins
+     * @param changes one line for each change, in the order in which the changes would be made
      */
     record Feasible(DurabilityRule rule, int timeline, List<String> changes)
             implements AdoptionPlan {}
 
     /**
-     * It cannot, and nothing is changed.
+     * The cluster cannot be adopted, and nothing is changed.
      *
-     * @param nodes node to what speaks against it
+     * @param nodes the problem that blocks the adoption, by node name
      */
     record Refused(String reason, Map<String, String> nodes) implements AdoptionPlan {}
 }

@@ -16,22 +16,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides whether a cluster can be taken over (docs/failover.md, "Adoption"): exactly one node
- * takes writes, all others stream from it, one system identifier, PostgreSQL 17.5 or later, grants
- * in place, no promise to a later epoch. Anything else is refused with its reasons. Pure.
+ * Decides whether a cluster can be adopted (docs/failover.md, "Adoption"). Adoption requires
+ * exactly one writable node from which all others stream, a single system identifier, PostgreSQL
+ * 17.5 or later, pgbaton's grants, and no node with a promise to a later epoch. Any other cluster
+ * is refused, with the reasons. Performs no I/O.
  */
 public final class AdoptionPlanner {
 
-    /** {@code ALTER SYSTEM} of a custom setting works from here on [T4]. */
+    /** The first server version on which {@code ALTER SYSTEM} can set a custom parameter [T4]. */
     static final int OLDEST_VERSION = 170000;
 
     private AdoptionPlanner() {}
 
     /**
-     * Plans the first epoch of a cluster that pgbaton has not led.
+     * Plans the first epoch of a cluster that pgbaton has not managed before.
      *
-     * @param facts what the reachable nodes say
-     * @param unreachable node to why it could not be read
+     * @param facts the state of each reachable node
+     * @param unreachable the error for each node that could not be read
      */
     public static AdoptionPlan plan(
             ClusterSpec spec, Map<String, NodeFacts> facts, Map<String, String> unreachable) {
@@ -49,14 +50,20 @@ public final class AdoptionPlanner {
         return plan(spec, facts, against, Epoch.FIRST);
     }
 
-    /** A release that breaks I6 matters only on a node that is, or can become, the primary. */
+    /**
+     * Returns an objection if the node's minor release breaks I6 and the node is, or can become,
+     * the primary.
+     */
     private static Optional<String> unsafeRelease(ClusterSpec spec, NodeFacts f) {
         return f.inRecovery() && !spec.nodeOrThrow(f.node()).promotable()
                 ? Optional.empty()
                 : new ServerVersion(f.serverVersion()).synchronousCommitDefect();
     }
 
-    /** What a node has promised that speaks against a first epoch. */
+    /**
+     * Returns an objection if the node has promised an epoch after the first, which means that etcd
+     * has lost data.
+     */
     private static Optional<String> ofAnotherLife(ClusterSpec spec, NodeFacts f) {
         return f.promised().epoch().compareTo(Epoch.FIRST) <= 0
                 ? Optional.empty()
@@ -66,10 +73,11 @@ public final class AdoptionPlanner {
     }
 
     /**
-     * Plans an epoch: the first, or one above all that the nodes know of. In a later one a standby
-     * may follow nobody: it is compared before it is sent to the primary.
+     * Plans the first epoch, or an epoch above all that the nodes know of. In the second case a
+     * standby need not be streaming, because its WAL is compared with the primary's before it is
+     * repointed.
      *
-     * @param objections node to what speaks against it already
+     * @param objections the blockers found so far, by node name
      */
     static AdoptionPlan plan(
             ClusterSpec spec,
@@ -117,8 +125,9 @@ public final class AdoptionPlanner {
     }
 
     /**
-     * Whether a standby streams from the primary. It may call it otherwise than the cluster file
-     * does; then the primary tells, as long as no other node has that name.
+     * Returns whether a standby streams from the primary. The standby may use a different address
+     * for the primary than the cluster file does. If that address belongs to no declared node, the
+     * primary's list of connected standbys decides.
      */
     private static boolean follows(NodeFacts standby, NodeFacts primary, ClusterSpec spec) {
         String upstream = standby.upstream();

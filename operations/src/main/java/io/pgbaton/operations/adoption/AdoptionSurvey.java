@@ -10,10 +10,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Reads all nodes of a spec at once and plans its adoption; changes nothing. */
+/** Queries all nodes of a cluster in parallel and plans the cluster's adoption. Changes nothing. */
 public final class AdoptionSurvey {
 
-    /** What was read of each node, or why it was not. */
+    /** The data read from each reachable node, and the error for each unreachable one. */
     private record Found<T>(Map<String, T> nodes, Map<String, String> unreachable) {}
 
     /** Reads one node. */
@@ -23,7 +23,9 @@ public final class AdoptionSurvey {
 
     private AdoptionSurvey() {}
 
-    /** What adoption would do now, or why it would not. */
+    /**
+     * Returns the changes that adopting the cluster would make now, or the reasons for refusing it.
+     */
     public static AdoptionPlan survey(ClusterSpec spec, NodeDialer dialer, Duration timeout) {
         NodeFactsReader reader = new NodeFactsReader(dialer, timeout);
         Found<NodeFacts> all = of(spec, node -> reader.read(spec, node));
@@ -31,10 +33,10 @@ public final class AdoptionSurvey {
     }
 
     /**
-     * What adoption would do now, or why it would not, for a cluster whose epochs etcd has lost, or
-     * has only up to an older one.
+     * Returns the adoption plan, or the reasons for refusal, for a cluster whose epochs are missing
+     * or outdated in etcd.
      *
-     * @param known the highest epoch that etcd has
+     * @param known the highest epoch recorded in etcd
      */
     public static AdoptionPlan above(
             Epoch known, ClusterSpec spec, NodeDialer dialer, Duration timeout) {

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code grants.sql} grants, one privilege of one role at a time. The script is the only list
- * there is: what adoption verifies cannot differ from what a DBA runs.
+ * Parses {@code grants.sql} into individual grants, each of one privilege to one role. The script
+ * is the only list of privileges, so adoption verifies exactly what a DBA runs.
  */
 public final class Grants {
 
@@ -25,13 +25,16 @@ public final class Grants {
     private static final Pattern COMMENT = Pattern.compile("(?m)^--.*$");
     private static final Pattern BODY = Pattern.compile("(?s)\\$\\$.*?\\$\\$");
 
-    /** Commas that part a list, not those between a function's arguments. */
+    /**
+     * Matches the commas that separate list items, but not those between a function's arguments.
+     */
     private static final Pattern COMMA = Pattern.compile(",\\s*(?![^(]*\\))");
 
     /**
-     * Each form of statement in the script that gives something: how it reads there, the statement
-     * that gives one privilege of it, and an expression over {@code r}, a row of pg_roles, that is
-     * null where there is no such thing. Names in braces stand for the groups of the pattern.
+     * The forms of statement that grant something in {@code grants.sql}. Each form has a pattern
+     * that matches it in the script, a template for granting a single privilege, and an SQL
+     * expression that tests the privilege for {@code r}, a row of pg_roles. The expression is null
+     * if the object does not exist. Names in braces are replaced by the pattern's groups.
      */
     private enum Form {
         REPLICATION(
@@ -93,28 +96,34 @@ public final class Grants {
     }
 
     /**
-     * One privilege.
+     * One privilege of one role.
      *
-     * @param statement what grants it; a superuser runs it on the primary, in database postgres
-     * @param check an SQL expression: whether the role has it
+     * @param statement the SQL that grants the privilege; a superuser runs it on the primary, in
+     *     database postgres
+     * @param check an SQL expression that is true if the role has the privilege
      */
     public record Grant(String statement, String check) {}
 
     private Grants() {}
 
-    /** All that the roles of this cluster must have. */
+    /** Returns the grants that pgbaton's roles must have in this cluster. */
     public static List<Grant> of(ClusterSpec.Credentials credentials) {
         return all(credentials).stream()
                 .filter(grant -> !isFurther(grant) && !isOptional(grant))
                 .toList();
     }
 
-    /** What they should have as well: the first release's script did not give it. */
+    /**
+     * Returns the recommended grants that the first release's {@code grants.sql} did not include.
+     */
     public static List<Grant> further(ClusterSpec.Credentials credentials) {
         return all(credentials).stream().filter(Grants::isFurther).toList();
     }
 
-    /** The statements of those without which the control role cannot change a node at all. */
+    /**
+     * Returns the statements of the grants without which the control role cannot change a node at
+     * all.
+     */
     public static List<String> neededToChange(ClusterSpec.Credentials credentials) {
         String control = quoted(credentials.control().user());
         return of(credentials).stream()
@@ -132,7 +141,10 @@ public final class Grants {
                 || grant.statement().contains("pg_ls_waldir");
     }
 
-    /** Without these a check reports its subject as unknown, and nothing else changes. */
+    /**
+     * Returns whether the only effect of omitting the grant is that a check reports its result as
+     * unknown.
+     */
     private static boolean isOptional(Grant grant) {
         return Stream.of(
                         "pg_ident_file_mappings",
@@ -187,14 +199,17 @@ public final class Grants {
         return role.matches("[a-z_][a-z0-9_]*") ? role : '"' + role + '"';
     }
 
-    /** How many forms a statement has: one, if it gives something. */
+    /**
+     * Returns how many {@link Form}s match a statement. A statement that grants something must
+     * match exactly one.
+     */
     static long forms(String statement) {
         return Arrays.stream(Form.values())
                 .filter(form -> form.pattern.matcher(statement).matches())
                 .count();
     }
 
-    /** The script's statements, each in one line, without comments and function bodies. */
+    /** Returns the script's statements, each on one line, without comments and function bodies. */
     static List<String> statements() {
         String script = BODY.matcher(COMMENT.matcher(script()).replaceAll("")).replaceAll("''");
         return Arrays.stream(script.split(";"))

@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a cluster can go on whose epochs etcd has lost, or has only up to an older one
- * (docs/failover.md, "Etcd lost"): by what the nodes have on record, above the highest epoch that
- * any of them knows. Pure.
+ * Decides whether pgbaton can resume managing a cluster whose epochs are missing or outdated in
+ * etcd (docs/failover.md, "Etcd lost"). The plan is based on the nodes' own records, and uses an
+ * epoch above the highest that any node knows. Performs no I/O.
  */
 final class LostEpochs {
 
@@ -42,11 +42,11 @@ final class LostEpochs {
     }
 
     /**
-     * Plans.
+     * Plans the epoch in which the cluster continues, or returns the reasons for refusal.
      *
-     * @param records what the reachable nodes have
-     * @param unreachable node to why it could not be read
-     * @param known the highest epoch that etcd has
+     * @param records the records of each reachable node
+     * @param unreachable the error for each node that could not be read
+     * @param known the highest epoch recorded in etcd
      */
     static AdoptionPlan plan(
             ClusterSpec spec,
@@ -74,7 +74,10 @@ final class LostEpochs {
         return AdoptionPlanner.plan(others, facts, against, spec.epochAfter(highest(known)));
     }
 
-    /** Above every epoch that was ever begun, whoever remembers it. */
+    /**
+     * Returns the highest epoch that was ever started, according to etcd, the markers and the
+     * nodes' promises.
+     */
     private Epoch highest(Epoch known) {
         return Stream.concat(
                         Stream.of(known, newest.epoch()),
@@ -84,8 +87,9 @@ final class LostEpochs {
     }
 
     /**
-     * Nodes that take writes, though another one does that has the marker of a later epoch: they
-     * are fenced once there is a topology, and have no voice.
+     * Returns the writable nodes that are outdated because another writable node wrote the marker
+     * of a later epoch. These nodes are ignored in the plan, and are fenced once there is a
+     * topology.
      */
     private Set<String> oldPrimaries() {
         Collection<NodeRecords> writable =
@@ -115,8 +119,9 @@ final class LostEpochs {
     }
 
     /**
-     * Whether another node may have been primary after this one: somebody has promised himself to a
-     * later epoch, and not all whom this one's rule names are there to be asked.
+     * Returns an objection if another node may have been the primary after this one. That is
+     * possible if any node has promised a later epoch and a standby in this primary's {@code
+     * synchronous_standby_names} could not be queried.
      */
     private Optional<String> successor(NodeRecords primary) {
         Set<String> missing =

@@ -6,13 +6,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What adoption looks at on one node, as the node itself says it.
+ * The state of one node that adoption checks, as reported by the node itself.
  *
- * @param upstream {@code host:port} that its receiver streams from; null when none streams
- * @param address its own, as the server sees it
- * @param followers the addresses that others stream from it from
- * @param schemaReady whether grants.sql was run: all that it creates is there
- * @param lacking the statements of grants.sql that are missing here, one for each privilege
+ * @param upstream the {@code host:port} from which its WAL receiver streams; null if it does not
+ *     stream
+ * @param address the server's own IP address, as the server sees it
+ * @param followers the client addresses of the standbys that stream from this node
+ * @param schemaReady whether the objects that grants.sql creates exist
+ * @param lacking the statements of grants.sql that are missing on this node, one for each privilege
  */
 public record NodeFacts(
         String node,

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Reads {@link NodeFacts}; changes nothing, takes no lock. */
+/** Reads {@link NodeFacts} from a node. Changes nothing and takes no lock. */
 public final class NodeFactsReader {
 
     private static final String FACTS =

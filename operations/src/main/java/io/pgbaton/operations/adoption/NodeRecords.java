@@ -4,10 +4,10 @@ import io.pgbaton.cluster.domain.Marker;
 import java.util.Set;
 
 /**
- * What a node itself has on record of the cluster that it is in.
+ * The records about its cluster that a node stores itself, independently of etcd.
  *
- * @param newest its newest marker
- * @param named whom its loaded {@code synchronous_standby_names} name
+ * @param newest the node's newest epoch marker
+ * @param named the standbys in the node's loaded {@code synchronous_standby_names}
  */
 public record NodeRecords(NodeFacts facts, Marker newest, Set<String> named) {
 

@@ -13,7 +13,7 @@ import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import java.time.Duration;
 
-/** Reads {@link NodeRecords}; changes nothing, takes no lock. */
+/** Reads {@link NodeRecords} from a node. Changes nothing and takes no lock. */
 final class NodeRecordsReader {
 
     private static final String RECORDS =

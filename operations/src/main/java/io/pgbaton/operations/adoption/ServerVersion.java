@@ -6,13 +6,13 @@ import java.util.Optional;
 /**
  * A PostgreSQL release.
  *
- * @param number as {@code server_version_num} has it
+ * @param number the version in the format of {@code server_version_num}
  */
 public record ServerVersion(int number) {
 
     /**
-     * By major version, the minor release of May 2025. Before it, a server that has just started
-     * ignores {@code synchronous_standby_names} until its checkpointer has run.
+     * The minor release of May 2025 for each major version. In earlier releases, a server that has
+     * just started ignores {@code synchronous_standby_names} until its checkpointer has run.
      */
     private static final Map<Integer, Integer> SYNCHRONOUS_COMMIT_FIXED =
             Map.of(14, 18, 15, 13, 16, 9, 17, 5);
@@ -20,8 +20,8 @@ public record ServerVersion(int number) {
     private static final int MAJOR = 10_000;
 
     /**
-     * The release to update to, if this one can acknowledge a commit without a synchronous standby
-     * just after it starts.
+     * Returns the release to update to, if this release can acknowledge a commit without a
+     * synchronous standby just after startup.
      */
     public Optional<ServerVersion> synchronousCommitFix() {
         int major = number / MAJOR;
@@ -31,7 +31,10 @@ public record ServerVersion(int number) {
                 : Optional.empty();
     }
 
-    /** That defect and its remedy, as a clause about a node; empty if this release has the fix. */
+    /**
+     * Describes the defect of {@link #synchronousCommitFix} and its remedy, as a clause that
+     * follows a node's name. Returns empty if this release has the fix.
+     */
     public Optional<String> synchronousCommitDefect() {
         return synchronousCommitFix()
                 .map(

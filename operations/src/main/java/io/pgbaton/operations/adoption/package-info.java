@@ -1,4 +1,7 @@
-/** Taking over a cluster that exists: what must be so, what would be changed. */
+/**
+ * Plans the adoption of an existing cluster: checks the prerequisites and lists the changes that
+ * would be made.
+ */
 @NullMarked
 package io.pgbaton.operations.adoption;
 

@@ -23,11 +23,12 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One cluster's alerts in the store, as one finder opens and closes them. What stands there already
- * is not told again, so a successor may say the same anew. Callers never wait: the store is written
- * on a thread of this class, again and again until it answers, and the event follows the write.
+ * Opens and resolves one cluster's alerts in etcd, on behalf of one component that detects them. An
+ * alert that is already stored is not published again, so a successor can safely repeat the same
+ * calls. Callers never block: a background thread writes to etcd, retries until etcd responds, and
+ * publishes the event after the write.
  *
- * <p>Thread-safe. Two finders must not share an alert's name.
+ * <p>Thread-safe. Two instances must not use the same alert name.
  */
 public final class AlertBoard implements AutoCloseable {
 
@@ -45,23 +46,25 @@ public final class AlertBoard implements AutoCloseable {
     private boolean busy;
     private boolean closed;
 
-    /** What is to be true of an alert. */
+    /** The desired state of an alert, waiting to be written to etcd. */
     private sealed interface Wish {
 
-        /** Stands, as this says. */
+        /** The alert is firing, with the given details. */
         record Open(AlertOpened alert) implements Wish {}
 
         /**
-         * Does not stand.
+         * The alert is not firing.
          *
-         * @param told told even where the store knows nothing of it
+         * @param told whether to publish the resolution even if etcd has no record of the alert
          */
         record Closed(AlertResolved alert, boolean told) implements Wish {}
     }
 
     /**
-     * @param fence the decider's guard; null where the finder has none
-     * @param news told of what was opened and resolved
+     * Creates the alert board of one cluster.
+     *
+     * @param fence the decider's guard on etcd writes; null if the caller has none
+     * @param news the consumer of the events for opened and resolved alerts
      */
     public AlertBoard(Store store, String cluster, @Nullable Fence fence, Consumer<Event> news) {
         this.store = store;
@@ -70,17 +73,19 @@ public final class AlertBoard implements AutoCloseable {
         this.news = news;
     }
 
-    /** The alert stands; its text may change as often as it likes without being told anew. */
+    /**
+     * Marks an alert as firing. A change to only its text is stored, but publishes no new event.
+     */
     public void open(AlertOpened alert) {
         wish(key(alert.subject(), alert.alert()), new Wish.Open(alert));
     }
 
-    /** The alert, which was known to stand, is over. */
+    /** Resolves an alert that the caller knows was firing, and always publishes the resolution. */
     public void resolve(AlertResolved alert) {
         wish(key(alert.subject(), alert.alert()), new Wish.Closed(alert, true));
     }
 
-    /** The alert does not stand; told only if the store says that it did. */
+    /** Marks an alert as not firing. Publishes a resolution only if the alert is stored in etcd. */
     public void clear(String subject, String alert, Instant at) {
         wish(
                 key(subject, alert),
@@ -95,7 +100,7 @@ public final class AlertBoard implements AutoCloseable {
         if (closed || (loaded && !wishes.containsKey(key) && holds(key, wish))) {
             return;
         }
-        // An end that is surely to be told is not forgotten for one that may be.
+        // // A clear() must not replace a pending resolve(), whose event is always published.
         if (!(wish instanceof Wish.Closed(var alert, boolean told)
                 && !told
                 && wishes.get(key) instanceof Wish.Closed)) {
@@ -152,7 +157,9 @@ public final class AlertBoard implements AutoCloseable {
         loaded = false;
     }
 
-    /** Whether the store has it now; if not, somebody else wrote meanwhile. */
+    /**
+     * Writes the desired state to etcd. Returns false if the write conflicted with another writer.
+     */
     private boolean serve(Key<StandingAlert> key, Wish wish) {
         load();
         Versioned<StandingAlert> stands;
@@ -232,7 +239,7 @@ public final class AlertBoard implements AutoCloseable {
                 since);
     }
 
-    /** Nothing is written any more; what waits is left to a successor. */
+    /** Stops writing to etcd. Pending changes are left to a successor. */
     @Override
     public synchronized void close() {
         closed = true;

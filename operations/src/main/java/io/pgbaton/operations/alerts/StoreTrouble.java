@@ -9,23 +9,24 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What is wrong with the store itself, as its members say. It takes no writes then, so it cannot
- * hold this alert like others: whoever looks works it out anew. Pure.
+ * Derives alerts about etcd itself from the status of its members. etcd accepts no writes in these
+ * conditions, so the alerts cannot be stored like others and each reader computes them. Performs no
+ * I/O.
  */
 public final class StoreTrouble {
 
-    /** That no more fits in. */
+    /** The name of the alert for an exhausted etcd space quota. */
     public static final String FULL = "etcd-full";
 
-    /** That the members' data differ. */
+    /** The name of the alert for etcd members whose data differ. */
     public static final String CORRUPT = "etcd-corrupt";
 
     private StoreTrouble() {}
 
     /**
-     * The worst.
+     * Returns the most serious alert that applies to the etcd members, if any.
      *
-     * @param since when it was seen first
+     * @param since when the problem was first seen
      */
     public static Optional<StandingAlert> of(Collection<StoreMember> members, Instant since) {
         String corrupt = names(members, StoreMember::corrupt);

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * How fast time goes for what a person is told. No verdict, lease or rule goes by it, so that tests
- * need not wait for alerts as long as people are spared them: {@code -Dtelling.pace=5} is five
- * times as fast.
+ * Speeds up the clock for alerts and notifications, so that tests need not wait out the delays that
+ * protect operators from noise. {@code -Dtelling.pace=5} makes it five times as fast. No verdict,
+ * lease or quorum rule uses this clock.
  */
 public final class TellingPace {
 
@@ -14,12 +14,12 @@ public final class TellingPace {
 
     private TellingPace() {}
 
-    /** A monotonic clock that is as much faster than another. */
+    /** Returns a monotonic clock that runs faster than the given one by the configured factor. */
     public static LongSupplier of(LongSupplier nanos) {
         return () -> PACE * nanos.getAsLong();
     }
 
-    /** How long such a time takes. */
+    /** Returns the real time in which the given duration passes on the accelerated clock. */
     public static Duration taken(Duration usual) {
         return usual.dividedBy(PACE);
     }

@@ -1,4 +1,4 @@
-/** Which alerts stand: in the store, so that they outlive whoever found them. */
+/** Stores firing alerts in etcd, so that they outlive the process that detected them. */
 @NullMarked
 package io.pgbaton.operations.alerts;
 

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What speaks against a spec because of the addresses that changed: where one node takes over the
- * address of another that stays, the decider would fence the primary for a stray node until the
- * servers have moved as well. Pure.
+ * Checks the address changes in a new cluster file. A node may not take over the address of another
+ * node that remains in the file: until the servers had moved too, the decider would mistake the
+ * primary for a stray node and fence it. Performs no I/O.
  */
 final class AddressChanges {
 
     private AddressChanges() {}
 
-    /** One line for each objection. */
+    /** Returns one line for each node that would take over another node's address. */
     static List<String> objections(ClusterSpec before, ClusterSpec next) {
         Map<String, String> owners = new HashMap<>();
         before.nodes().forEach(node -> owners.put(Hosts.key(node.endpoint()), node.name()));

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Holds a spec that is good by itself against what the store knows, before it is stored. */
+/** Checks an otherwise valid cluster spec against the state in etcd, before the spec is stored. */
 final class Admission {
 
     private final Store store;
@@ -25,12 +25,13 @@ final class Admission {
     }
 
     /**
-     * What speaks against a spec: every objection of the first kind that there is; empty where
-     * nothing does.
+     * Returns a refusal with all objections of the first check that fails, or empty if all checks
+     * pass.
      *
-     * @param before what is in force; null: nothing, or nothing that reads
-     * @param keys what the store has of this cluster
-     * @param adopted whether its topology counts; else there is nothing to be broken
+     * @param before the current spec; null if there is none or it cannot be parsed
+     * @param keys the cluster's keys in etcd
+     * @param adopted whether the stored topology is valid; if not, the checks that protect it are
+     *     skipped
      */
     Optional<Refused> check(
             ClusterSpec next, @Nullable ClusterSpec before, ClusterSnapshot keys, boolean adopted) {
@@ -75,7 +76,10 @@ final class Admission {
         return refused;
     }
 
-    /** Neither engine takes over the other's standbys, slots and synchronous replication. */
+    /**
+     * Refuses a change of engine after adoption, because neither engine takes over the other's
+     * standbys, slots and synchronous replication.
+     */
     private static Optional<Refused> engineChange(ClusterSpec next, ClusterSnapshot keys) {
         return keys.declared()
                 .readable()
@@ -111,12 +115,18 @@ final class Admission {
                 : Optional.of(new Refused(reason, objections));
     }
 
-    /** Whether no file has said which nodes there are, but the engine that stays. */
+    /**
+     * Returns whether the engine is unchanged and discovers the nodes itself, so that neither file
+     * lists them.
+     */
     private static boolean findsNodes(ClusterSpec next, @Nullable ClusterSpec before) {
         return next.engine().findsNodes() && before != null && before.engine() == next.engine();
     }
 
-    /** What is to be said of vantages that nobody watches from; empty where they are enough. */
+    /**
+     * Returns a warning if too few of the spec's vantages have a running health-monitor to form a
+     * majority.
+     */
     Optional<String> unwatched(ClusterSpec spec) {
         List<String> named = spec.failover().vantages();
         List<String> watched = new ArrayList<>(named);
@@ -144,7 +154,7 @@ final class Admission {
                 keys.values(Key.epochsPrefix(next.name()), EpochRecord.class));
     }
 
-    /** Those that read; one that does not is its owner's business. */
+    /** Returns the specs of all other clusters, skipping any that cannot be parsed. */
     private List<ClusterSpec> others(String cluster) {
         TreeSet<String> names = new TreeSet<>();
         for (Store.RawEntry entry : store.list(Key.clustersPrefix()).entries()) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A cluster file that nothing spoke against when it was checked. */
+/** A cluster file that has passed the admission checks and can be stored. */
 public final class Admitted implements Checked {
 
     private static final List<String> UNREADABLE =
@@ -37,22 +37,25 @@ public final class Admitted implements Checked {
         this.before = keys.declared().readable();
     }
 
-    /** What it declares. */
+    /** Returns the spec that the file declares. */
     public ClusterSpec spec() {
         return file.spec();
     }
 
-    /** What is declared until now; empty where that is nothing, or nothing that reads. */
+    /** Returns the previously stored spec, or empty if there is none or it cannot be parsed. */
     public Optional<ClusterSpec> before() {
         return before;
     }
 
-    /** Whether the cluster is looked after: then the file is in force once it is stored. */
+    /**
+     * Returns whether pgbaton already manages the cluster, in which case the file takes effect as
+     * soon as it is stored.
+     */
     public boolean adopted() {
         return !recover.wanted() && keys.get(Key.topology(keys.cluster())).isPresent();
     }
 
-    /** Whether this very text is in force. */
+    /** Returns whether the cluster is adopted and its current file has exactly this text. */
     public boolean inForce() {
         return adopted()
                 && keys.declared()
@@ -61,7 +64,7 @@ public final class Admitted implements Checked {
                         .isPresent();
     }
 
-    /** One line for each value that differs from what is declared until now. */
+    /** Returns one line for each value that differs from the previously stored spec. */
     public List<String> changes() {
         if (keys.declared().inForce().isEmpty()) {
             return List.of();
@@ -116,16 +119,16 @@ public final class Admitted implements Checked {
                                                 topology)));
     }
 
-    /** What the adoption of a new cluster would change on its nodes. */
+    /** Returns the changes that adopting the new cluster would make on its nodes. */
     public AdoptionPlan plan(AdoptionPreview nodes) {
         return nodes.plan(spec(), recover.known(keys));
     }
 
     /**
-     * Stores it, with the consent if one was given.
+     * Stores the file in etcd, together with the {@code --recover} consent if one was given.
      *
-     * @param author who is on record for it
-     * @return the store's revision; empty when somebody else has changed the file meanwhile
+     * @param author the user recorded as having applied the file
+     * @return the etcd revision, or empty if the stored file was changed concurrently
      */
     public OptionalLong store(String author, Instant now) {
         return store(author, now, Trust.NONE);
@@ -142,7 +145,8 @@ public final class Admitted implements Checked {
     }
 
     /**
-     * Remembers what a tool has applied, where that changes nothing: {@link #store} does it too.
+     * Records the file as the last one that its tool applied, for use when the stored spec does not
+     * change. {@link #store} records it as well.
      */
     public void remember(String author, Instant now) {
         remembered(author, now).ifPresent(change -> ConfirmedWrite.commit(store, change));
@@ -153,8 +157,8 @@ public final class Admitted implements Checked {
     }
 
     /**
-     * What is to be said of servers that are logged in to although they have not proven who they
-     * are; empty where all have, or are on the very machine.
+     * Returns a warning if pgbaton would log in to servers without verifying their certificates.
+     * Returns empty if certificates are verified or all nodes have loopback addresses.
      */
     public Optional<String> unverified() {
         ClusterSpec spec = spec();
@@ -179,7 +183,10 @@ public final class Admitted implements Checked {
         }
     }
 
-    /** What is to be said of vantages that nobody watches from; empty where they are enough. */
+    /**
+     * Returns a warning if too few of the file's vantages have a running health-monitor to form a
+     * majority.
+     */
     public Optional<String> unwatched() {
         return new Admission(store).unwatched(spec());
     }

@@ -3,19 +3,22 @@ package io.pgbaton.operations.apply;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Refusal;
 
-/** What came of the adoption of a cluster while somebody waited for it. */
+/** The outcome of waiting for a cluster's adoption. */
 public sealed interface AdoptionEnd {
 
-    /** It is looked after. */
+    /** The cluster was adopted, and pgbaton now manages it. */
     record Adopted(Topology topology) implements AdoptionEnd {}
 
-    /** Nothing was changed on its nodes; it is tried again by itself. */
+    /**
+     * The adoption was refused. Nothing was changed on the nodes, and the adoption is retried
+     * automatically.
+     */
     record Refused(Refusal refusal) implements AdoptionEnd {}
 
     /**
-     * Neither until now.
+     * The cluster has been neither adopted nor refused yet.
      *
-     * @param decided whether a failover-coordinator decides for it
+     * @param decided whether a failover-coordinator is the cluster's decider
      */
     record Open(boolean decided) implements AdoptionEnd {}
 }

@@ -5,15 +5,18 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.operations.adoption.AdoptionPlan;
 import org.jspecify.annotations.Nullable;
 
-/** Shows what the adoption of a new cluster would change on its nodes, without changing it. */
+/**
+ * Previews the changes that adopting a new cluster would make on its nodes, without making them.
+ */
 public interface AdoptionPreview {
 
     /**
-     * Looks at the nodes.
+     * Queries the nodes and returns the adoption plan.
      *
-     * @param lost the highest epoch that etcd has, where it has lost others; null: a new cluster
-     * @throws io.pgbaton.cluster.spec.UnusablePasswordFile when the control role's password cannot
-     *     be read on this host
+     * @param lost the highest epoch recorded in etcd, if etcd has lost later ones; null for a new
+     *     cluster
+     * @throws io.pgbaton.cluster.spec.UnusablePasswordFile if the control role's password cannot be
+     *     read on this host
      */
     AdoptionPlan plan(ClusterSpec spec, @Nullable Epoch lost);
 }

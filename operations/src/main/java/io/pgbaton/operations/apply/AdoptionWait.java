@@ -12,12 +12,15 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
-/** Waits until a new cluster is adopted, or refused. */
+/** Waits until the decider has adopted or refused a new cluster. */
 public final class AdoptionWait {
 
     private static final long POLL_MILLIS = 200;
 
-    /** A refusal that stands for so long is the answer; a node may have been slow once. */
+    /**
+     * How long to wait before a refusal is taken as final, because a node may have been slow only
+     * once.
+     */
     private static final Duration STANDS = Duration.ofSeconds(20);
 
     private final Store store;
@@ -26,7 +29,9 @@ public final class AdoptionWait {
     private final LongConsumer sleep;
 
     /**
-     * @param sleep waits for so many milliseconds
+     * Creates a wait for the adoption of one cluster.
+     *
+     * @param sleep waits for the given number of milliseconds
      */
     public AdoptionWait(Store store, String cluster, InstantSource clock, LongConsumer sleep) {
         this.store = store;
@@ -36,10 +41,10 @@ public final class AdoptionWait {
     }
 
     /**
-     * Waits.
+     * Polls etcd until the cluster is adopted or refused, or the timeout expires.
      *
-     * @param revision of the stored spec; what is older is about another one
-     * @param consented whether etcd's loss is known, and answered
+     * @param revision the etcd revision of the stored spec; older records concern a previous spec
+     * @param consented whether the operator has consented to recovering from etcd data loss
      */
     public AdoptionEnd until(long revision, boolean consented, Duration patience) {
         Instant began = clock.instant();
@@ -62,7 +67,7 @@ public final class AdoptionWait {
                     return new AdoptionEnd.Refused(refusal.get().value());
                 }
             } catch (StoreUnavailable e) {
-                // It may come back within the patience; the next round tells.
+                // // etcd may come back before the timeout, so try again in the next poll.
                 if (!clock.instant().isBefore(end)) {
                     throw e;
                 }

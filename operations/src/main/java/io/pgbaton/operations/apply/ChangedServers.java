@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * What must be tried on real servers before a changed file of an adopted streaming cluster is
+ * The connection checks that must run before a changed file of an adopted streaming cluster is
  * stored.
  */
 public final class ChangedServers {

@@ -1,4 +1,4 @@
 package io.pgbaton.operations.apply;
 
-/** What came of the check of a cluster file. */
+/** The result of checking a cluster file: admitted or refused. */
 public sealed interface Checked permits Admitted, Refused {}

@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a cluster file that somebody wants in force. This is the only way for one into the
- * store: {@link #check} keeps, among other things, the nodes declared that a recovery needs
- * (docs/failover.md, I3).
+ * A cluster file that is to be applied. Every cluster file must be stored through this class,
+ * because {@link #check} ensures, among other things, that the nodes which a recovery needs remain
+ * declared (docs/failover.md, I3).
  */
 public final class ClusterFile {
 
@@ -32,10 +32,10 @@ public final class ClusterFile {
     }
 
     /**
-     * Reads it.
+     * Parses and validates a cluster file.
      *
-     * @param source what the file is called in messages
-     * @throws io.pgbaton.cluster.spec.InvalidSpec with everything that is wrong with it
+     * @param source the file's name in error messages
+     * @throws io.pgbaton.cluster.spec.InvalidSpec with all errors in the file
      */
     public static ClusterFile read(String yaml, String source) {
         PlainText<ClusterSpec> plain =
@@ -44,21 +44,25 @@ public final class ClusterFile {
     }
 
     /**
-     * This file as a tool applies it, again and again: only what it has changed in its file since
-     * the last time is to be changed, and what others have set meanwhile stays.
+     * Returns this file as applied by a tool that applies it repeatedly. Only the values that the
+     * tool has changed since its last run take effect; values that others have set in the meantime
+     * are kept.
      *
-     * @param name the tool's: lower-case letters, digits and hyphens
+     * @param name the tool's name, of lower-case letters, digits and hyphens
      */
     public ClusterFile by(String name) {
         return new ClusterFile(yaml, spec, new ToolFile(name, yaml), site);
     }
 
-    /** This file for the etcd of one of its sites; that is said once, and remembered there. */
+    /**
+     * Returns this file as applied to the etcd of the named site. The site is stored with the file,
+     * so it has to be given only once.
+     */
     public ClusterFile at(String name) {
         return new ClusterFile(yaml, spec, tool, name);
     }
 
-    /** What it declares. */
+    /** Returns the spec that the file declares. */
     public ClusterSpec spec() {
         return spec;
     }
@@ -67,17 +71,18 @@ public final class ClusterFile {
         return yaml;
     }
 
-    /** Whose it is; empty where a person applies it. */
+    /** Returns the tool that applies the file, or empty if an operator applies it by hand. */
     Optional<ToolFile> tool() {
         return Optional.ofNullable(tool);
     }
 
     /**
-     * Holds it against what the store knows, and writes nothing.
+     * Checks the file against the state in etcd, without writing anything.
      *
-     * @param recover the cluster's name, as a person has typed it for consent that the cluster goes
-     *     on by what its nodes have on record, where etcd has lost that; null: no consent
-     * @throws io.pgbaton.cluster.spec.InvalidSpec when a tool's file does not fit what others set
+     * @param recover the cluster's name, typed by an operator as consent to continue from the
+     *     nodes' own records after etcd has lost data; null for no consent
+     * @throws io.pgbaton.cluster.spec.InvalidSpec if a tool's file is invalid once merged with the
+     *     values that others have set
      */
     public Checked check(Store store, @Nullable String recover) {
         ClusterSnapshot keys = ClusterSnapshot.read(store, spec.name());
@@ -99,7 +104,10 @@ public final class ClusterFile {
         return new ClusterFile(merged.yaml(), whole, tool, site).placed(store, keys, recover);
     }
 
-    /** A file with sites is checked, and stored, as one of them sees it. */
+    /**
+     * Determines the local site of a file with two sites, and checks the file in the form that is
+     * stored for that site.
+     */
     private Checked placed(Store store, ClusterSnapshot keys, @Nullable String recover) {
         Sites sites = spec.sites();
         if (sites == null) {

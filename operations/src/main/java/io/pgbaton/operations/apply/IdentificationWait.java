@@ -19,7 +19,10 @@ public record IdentificationWait(Store store, InstantSource clock, LongConsumer 
 
     private static final long POLL_MILLIS = 200;
 
-    /** Returns those of the nodes that are still used at their previous address after the time. */
+    /**
+     * Waits up to the timeout, and returns those of the given nodes that are still used at their
+     * previous address.
+     */
     public List<String> until(ClusterSpec spec, List<String> nodes, Duration patience) {
         Instant end = clock.instant().plus(patience);
         while (true) {

@@ -9,7 +9,7 @@ import io.pgbaton.operations.adoption.AdoptionSurvey;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the nodes themselves, with the control role of the cluster file. */
+/** Previews an adoption by querying the nodes as the cluster file's control role. */
 public final class NodeSurvey implements AdoptionPreview {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -22,7 +22,7 @@ public final class NodeSurvey implements AdoptionPreview {
 
     @Override
     public AdoptionPlan plan(ClusterSpec spec, @Nullable Epoch lost) {
-        // Told once, and not of each node.
+        // // Report an unusable password file once, instead of once for each node.
         PasswordFile.read(spec.credentials().control().passwordFile());
         return lost == null
                 ? AdoptionSurvey.survey(spec, dialer, TIMEOUT)

@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What speaks against a spec because of the other clusters that are declared: two deciders that
- * look after one server undo each other's work, and so do two that lead one database of a pool. A
- * mistyped {@code metadata.name} is such a second cluster. Pure.
+ * Checks a spec for conflicts with the other declared clusters. Two deciders that manage the same
+ * server undo each other's work, and so do two clusters that route the same database of a pool. A
+ * mistyped {@code metadata.name} creates such a second cluster. Performs no I/O.
  */
 final class OtherClusters {
 
     private OtherClusters() {}
 
-    /** One line for each objection. */
+    /** Returns one line for each conflict with another cluster. */
     static List<String> objections(ClusterSpec next, Collection<ClusterSpec> others) {
         List<String> lines = new ArrayList<>();
         for (ClusterSpec other : others) {

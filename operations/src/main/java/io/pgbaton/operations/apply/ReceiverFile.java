@@ -12,14 +12,14 @@ import io.pgbaton.operations.receivers.ReceiverKeys;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The text of a file that declares whom the gateway tells of alerts. */
+/** A file that declares an alert receiver, to which the gateway sends notifications. */
 public final class ReceiverFile {
 
     private final String yaml;
     private final ReceiverSpec spec;
     private final Key<StoredSpec> key;
 
-    /** What became, or would become, of the receiver. */
+    /** The effect that storing the file has, or would have, on the receiver. */
     public enum Outcome {
         UNCHANGED,
         STORED,
@@ -33,10 +33,10 @@ public final class ReceiverFile {
     }
 
     /**
-     * Reads it.
+     * Parses and validates a receiver file.
      *
-     * @param source what the file is called in messages
-     * @throws io.pgbaton.cluster.spec.InvalidSpec with everything that is wrong with it
+     * @param source the file's name in error messages
+     * @throws io.pgbaton.cluster.spec.InvalidSpec with all errors in the file
      */
     public static ReceiverFile read(String yaml, String source) {
         PlainText<ReceiverSpec> plain =
@@ -44,21 +44,21 @@ public final class ReceiverFile {
         return new ReceiverFile(plain.yaml(), plain.spec());
     }
 
-    /** What it declares. */
+    /** Returns the receiver that the file declares. */
     public ReceiverSpec spec() {
         return spec;
     }
 
-    /** What storing it would do; writes nothing. */
+    /** Returns the effect that storing the file would have, without writing anything. */
     public Outcome preview(Store store) {
         return outcome(store.get(key));
     }
 
     /**
-     * Stores it.
+     * Stores the receiver file in etcd.
      *
-     * @param author who is on record for it
-     * @return empty when somebody else has changed the receiver meanwhile
+     * @param author the user recorded as having applied the file
+     * @return the outcome, or empty if the receiver was changed concurrently
      */
     public Optional<Outcome> store(Store store, String author, Instant now) {
         Optional<Versioned<StoredSpec>> before = store.get(key);

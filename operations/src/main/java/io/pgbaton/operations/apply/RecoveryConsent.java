@@ -18,19 +18,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A person's consent that a cluster goes on by what its nodes have on record, where etcd has lost
- * that: the cluster's name, typed.
+ * An operator's consent to continue a cluster from its nodes' own records after etcd has lost data.
+ * The operator gives it by typing the cluster's name after {@code --recover}.
  *
- * @param cluster the name as it was typed; null: no consent is given
+ * @param cluster the name as typed; null if no consent is given
  */
 record RecoveryConsent(@Nullable String cluster) {
 
-    /** Whether the cluster is to continue from the nodes' own records. */
+    /** Returns whether the cluster is to continue from the nodes' own records. */
     boolean wanted() {
         return cluster != null;
     }
 
-    /** What speaks against the consent: it is for another cluster, or etcd has lost nothing. */
+    /** Returns a refusal if the consent names another cluster, or if etcd has lost nothing. */
     Optional<Refused> check(ClusterSpec spec, ClusterSnapshot keys) {
         if (cluster == null) {
             return Optional.empty();
@@ -57,12 +57,12 @@ record RecoveryConsent(@Nullable String cluster) {
         return Optional.of(new Refused(reason, List.of()));
     }
 
-    /** Whether a decider refuses because of what the nodes have, and etcd has not. */
+    /** Returns whether the decider's refusal is because etcd is behind the nodes' records. */
     static boolean behind(Refusal refusal) {
         return refusal.veto().equals(Refusal.ETCD_BEHIND);
     }
 
-    /** The consent as it is stored, if one is given. */
+    /** Returns the etcd change that stores the consent, if one is given. */
     Optional<Change<?>> given(ClusterSnapshot keys, String author, Instant now) {
         if (cluster == null) {
             return Optional.empty();
@@ -71,7 +71,10 @@ record RecoveryConsent(@Nullable String cluster) {
         return Optional.of(Change.put(key, keys.get(key), new Consent(author, now)));
     }
 
-    /** The highest epoch that etcd has; null where the cluster is taken for a new one. */
+    /**
+     * Returns the highest epoch recorded in etcd, or null if no consent is given and the cluster is
+     * treated as new.
+     */
     @Nullable Epoch known(ClusterSnapshot keys) {
         return cluster == null
                 ? null

@@ -3,14 +3,14 @@ package io.pgbaton.operations.apply;
 import java.util.List;
 
 /**
- * A cluster file that is not to be stored.
+ * The refusal to store a cluster file.
  *
- * @param reason what is refused, and because of what
- * @param objections each of them, in a line; none where the reason says it all
+ * @param reason a summary of what is refused and why
+ * @param objections one line for each objection; empty if the reason is sufficient
  */
 public record Refused(String reason, List<String> objections) implements Checked {
 
-    /** The reason, with a line for each objection. */
+    /** Returns the reason, followed by one line for each objection. */
     public String told() {
         return objections.isEmpty() ? reason : reason + "\n  " + String.join("\n  ", objections);
     }

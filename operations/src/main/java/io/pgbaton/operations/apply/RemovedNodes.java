@@ -13,20 +13,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What speaks against a spec because of the nodes that it has no more: the decider reaches nodes by
- * the spec, so it could neither look after the primary nor go on with a recovery (docs/failover.md,
- * I3). A voter of a standing primary may go where n others are left: the decider drops it from the
- * rule. Pure.
+ * Checks whether the nodes that a new spec omits can be removed. The decider connects only to
+ * declared nodes, so without a needed node it could neither manage the primary nor continue a
+ * recovery (docs/failover.md, I3). Outside a recovery, a voter may be removed if n others remain;
+ * the decider then drops it from the quorum rule. Performs no I/O.
  */
 final class RemovedNodes {
 
     private RemovedNodes() {}
 
     /**
-     * One line for each objection.
+     * Returns one line for each reason why the omitted nodes cannot be removed.
      *
-     * @param journal the newest recovery, over or not
-     * @param epochs every epoch on record
+     * @param journal the journal of the latest recovery, finished or not
+     * @param epochs all recorded epochs
      */
     static List<String> objections(
             ClusterSpec next,
@@ -83,7 +83,10 @@ final class RemovedNodes {
         return lines;
     }
 
-    /** Those that a recovery would have to satisfy: in force, pending, unsealed (I3). */
+    /**
+     * Returns the quorum rules that a recovery would have to satisfy: current, pending and unsealed
+     * (I3).
+     */
     private static Set<DurabilityRule> rules(Topology topology, Collection<EpochRecord> epochs) {
         Set<DurabilityRule> rules = new LinkedHashSet<>(topology.rules());
         epochs.stream()

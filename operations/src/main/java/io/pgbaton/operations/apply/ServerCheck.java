@@ -40,6 +40,8 @@ final class ServerCheck {
     private final List<String> trusted = new ArrayList<>();
 
     /**
+     * Creates a check for one cluster file.
+     *
      * @param known the identified servers, with the new file as the declared one
      */
     ServerCheck(
@@ -175,7 +177,10 @@ final class ServerCheck {
                 "this host has neither the control role's password file nor the monitor role's");
     }
 
-    /** A new node must be declared before {@code pgbaton node prepare} can clone and start it. */
+    /**
+     * Handles a node at whose address no server answers. A new node is accepted, because it must be
+     * declared before {@code pgbaton node prepare} can clone and start it.
+     */
     private void absent(ClusterSpec.Node node, NodeException cause) {
         if (isTrusted(node)) {
             override(node);

@@ -13,7 +13,7 @@ import java.util.List;
 public record ServerReport(
         List<String> objections, List<String> notes, List<String> unchecked, Trust trust) {
 
-    /** For a file that changes no address and no login. */
+    /** The report for a file that changes no address and no login. */
     public static final ServerReport NONE =
             new ServerReport(List.of(), List.of(), List.of(), Trust.NONE);
 }

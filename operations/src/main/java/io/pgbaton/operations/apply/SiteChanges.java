@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What speaks against a spec because of what it says of sites: epochs belong to a site for ever,
- * and two deciders must never lead the same nodes. Pure.
+ * Checks the changes that a new spec makes to the cluster's sites. An epoch belongs to one site
+ * permanently, and two deciders must never manage the same nodes. Performs no I/O.
  */
 final class SiteChanges {
     private SiteChanges() {}
 
     /**
-     * One line for each objection.
+     * Returns one line for each change to the sites that is not allowed.
      *
-     * @param before what is in force
-     * @param busy whether a recovery, a restore in place or a major upgrade is under way
+     * @param before the current spec
+     * @param busy whether a recovery, an in-place restore or a major upgrade is in progress
      */
     static List<String> objections(
             ClusterSpec before, ClusterSpec next, Topology topology, boolean busy) {

@@ -12,12 +12,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Tells two specs apart, value by value: {@code nodes.pg3.priority: 100 -> 50}. */
+/**
+ * Lists the differences between two cluster specs, value by value, as in {@code nodes.pg3.priority:
+ * 100 -> 50}.
+ */
 final class SpecDifference {
 
     private SpecDifference() {}
 
-    /** One line for each value that differs; empty when both declare the same. */
+    /**
+     * Returns one line for each value that differs, or an empty list if the specs are equivalent.
+     */
     static List<String> between(ClusterSpec before, ClusterSpec after) {
         Map<String, String> old = values(before);
         Map<String, String> fresh = values(after);
@@ -86,7 +91,10 @@ final class SpecDifference {
         return path.isEmpty() ? key : path + "." + key;
     }
 
-    /** Paths are written as URIs and enums in capitals; people wrote neither. */
+    /**
+     * Converts a JSON value back to its spelling in a cluster file. JSON has paths as URIs and enum
+     * constants in upper case.
+     */
     private static String plain(String text) {
         if (text.startsWith("file://")) {
             return text.substring("file://".length());

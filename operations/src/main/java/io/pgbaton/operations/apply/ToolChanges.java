@@ -16,9 +16,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * Puts what a tool has changed in its cluster file to the file that is in force, and leaves there
- * what others have set. Nodes and pools are told apart by their names. What one side has removed
- * stays away, whatever the other has changed in it. Pure.
+ * Merges the changes that a tool has made to its cluster file into the current file, keeping the
+ * values that others have set (a three-way merge). Nodes and pools are matched by name. An entry
+ * that one side has removed stays removed, even if the other side has changed it. Performs no I/O.
  */
 final class ToolChanges {
 
@@ -27,20 +27,20 @@ final class ToolChanges {
     private ToolChanges() {}
 
     /**
-     * What came of it.
+     * The result of a merge.
      *
-     * @param yaml the file that is to be in force
-     * @param conflicts a line for each value that both sides have changed, each to another
+     * @param yaml the merged cluster file
+     * @param conflicts one line for each value that both sides have changed, to different values
      */
     record Merged(String yaml, List<String> conflicts) {}
 
     /**
-     * Merges them; each reads as a cluster file.
+     * Merges three versions of a cluster file, each of which must be valid.
      *
-     * @param last what the tool has applied before; null: that is not known, so that it only adds
-     *     what is missing, and removes nothing
-     * @param next what it applies now
-     * @param inForce what is declared, by whomever
+     * @param last the file that the tool applied last time; if null, missing values are added and
+     *     nothing is removed
+     * @param next the file that the tool applies now
+     * @param inForce the current file, regardless of who applied it
      */
     static Merged of(@Nullable String last, String next, String inForce) {
         ToolChanges changes = new ToolChanges();
@@ -152,7 +152,10 @@ final class ToolChanges {
         return String.valueOf(plain(node));
     }
 
-    /** What a node says, however it is written. */
+    /**
+     * Returns the value of a YAML node as plain maps, lists and strings, so that formatting does
+     * not affect comparisons.
+     */
     private static Object plain(Node node) {
         return switch (node) {
             case MappingNode mapping ->

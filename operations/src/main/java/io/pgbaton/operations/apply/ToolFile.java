@@ -10,15 +10,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster file that a tool, as a playbook, applies again and again.
+ * A cluster file that a tool, such as an Ansible playbook, applies repeatedly.
  *
- * @param tool its name: part of a key
- * @param yaml the text as the tool has it
+ * @param tool the tool's name, which becomes part of an etcd key
+ * @param yaml the tool's own version of the file
  */
 record ToolFile(String tool, String yaml) {
 
     /**
-     * What is to be in force after it: what the tool has changed since, and all that others set.
+     * Returns the current cluster file merged with the changes that the tool has made since its
+     * last run.
      */
     ToolChanges.Merged merged(ClusterSnapshot keys) {
         return keys.declared()
@@ -31,7 +32,10 @@ record ToolFile(String tool, String yaml) {
                 .orElseGet(() -> new ToolChanges.Merged(yaml, List.of()));
     }
 
-    /** How this text is remembered for the next time; empty where it is already. */
+    /**
+     * Returns the etcd change that records this file for the tool's next run, or empty if it is
+     * already recorded.
+     */
     Optional<Change<?>> remembered(ClusterSnapshot keys, String author, Instant now) {
         Key<StoredSpec> key = Key.appliedBy(keys.cluster(), tool);
         Optional<Versioned<StoredSpec>> before = keys.get(key);

@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An operator's word that the servers at the declared addresses of some nodes are those nodes:
- * {@code pgbaton apply --trust}.
+ * An operator's assertion, made with {@code pgbaton apply --trust}, that the servers at the
+ * declared addresses of the given nodes really are those nodes.
  */
 public record Trust(List<String> nodes, String reason) {
 
-    /** No override. */
+    /** The absence of an override: no node is trusted without proof. */
     public static final Trust NONE = new Trust(List.of(), "");
 
     public Trust {

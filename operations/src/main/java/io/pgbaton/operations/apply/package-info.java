@@ -1,6 +1,6 @@
 /**
- * Puts cluster files, and those of receivers, into force: what is looked at before one is stored,
- * and what comes of it.
+ * Applies cluster files and alert receiver files: checks them, stores them in etcd, and reports the
+ * outcome.
  */
 @NullMarked
 package io.pgbaton.operations.apply;

@@ -14,7 +14,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says what a failover would be like, by what was seen. Only the comparison may connect. */
+/**
+ * Predicts the outcome of a failover from the collected server state. Only the standby comparison
+ * may open further connections.
+ */
 final class Assessment {
 
     private final Lineup lineup;
@@ -23,7 +26,7 @@ final class Assessment {
     private final ServerRules.Comparison comparison;
     private final Notes notes = new Notes();
 
-    /** By a standby's name, why it would not take over. */
+    /** The reason why each unfit standby would not take over, by standby name. */
     private final Map<String, String> hindrances = new HashMap<>();
 
     Assessment(Lineup lineup, Lead lead, Databases databases, ServerRules.Comparison comparison) {
@@ -34,10 +37,10 @@ final class Assessment {
     }
 
     /**
-     * Judges, once.
+     * Evaluates the cluster and builds the report. Must be called only once.
      *
-     * @param named the servers of the connection string
-     * @param resolver a host's address
+     * @param named the servers listed in the connection string
+     * @param resolver resolves a host name to its address
      */
     CheckReport report(
             List<NodeAddress> named,
@@ -72,7 +75,7 @@ final class Assessment {
         }
         List<Server> allowed =
                 lineup.standbys().stream().filter(standby -> lead.bars(standby).isEmpty()).toList();
-        // Where the manager would promote nobody, a person chooses from all.
+        // // If the manager would promote no standby, an operator can still choose any of them.
         List<Server> choice = allowed.isEmpty() ? lineup.standbys() : allowed;
         List<Server> fit =
                 lineup.standbys().stream().filter(standby -> isFit(standby, readiness)).toList();
@@ -119,6 +122,9 @@ final class Assessment {
     }
 
     /**
+     * Returns the answer to whether writes would resume, for the case that no eligible standby is
+     * fit to take over.
+     *
      * @param fit the standbys that could take over, although the manager would not choose them
      */
     private Claim withoutHeir(Server primary, List<Server> fit) {
@@ -142,7 +148,7 @@ final class Assessment {
                 Defect.unfit(
                         Defect.CLUSTER,
                         which + " is fit to take over: repair what is reported for each of them"));
-        // A standby that is not fit can often be promoted all the same, late or with a loss.
+        // // An unfit standby can often still be promoted, with a delay or with data loss.
         return Claim.unknown(which + " would be fit to take over.");
     }
 

@@ -6,16 +6,18 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a failover would be like today; also the JSON of {@code pgbaton check} (docs/check.md).
+ * The report of {@code pgbaton check} on what a failover would do today. Also the command's JSON
+ * output (docs/check.md).
  *
- * @param summary who could take over, whether anything does that, and what could be lost
- * @param primary null where there is not exactly one
+ * @param summary which standby could take over, whether that would happen automatically, and what
+ *     data could be lost
+ * @param primary the primary's name; null unless there is exactly one primary
  * @param successors the standbys that could take over
  * @param writes whether promoting a standby would restore writes
- * @param manager the program that leads the cluster; null: none was seen
- * @param automatic whether a standby would be promoted without a person
+ * @param manager the cluster's failover manager; null if none was detected
+ * @param automatic whether a standby would be promoted automatically
  * @param loss whether confirmed commits could be lost
- * @param findings the worst first
+ * @param findings the problems found, most severe first
  */
 public record CheckReport(
         String summary,
@@ -30,13 +32,13 @@ public record CheckReport(
         List<Finding> findings,
         List<Finding> unknown) {
 
-    /** The best first. */
+    /** The severity of a finding or of the whole report, in ascending order. */
     public enum Verdict {
-        /** Nothing was found, and all could be seen. */
+        /** No problem was found, and everything could be checked. */
         GOOD,
         UNKNOWN,
         WARNING,
-        /** Clients suffer now, or a failover may be impossible. */
+        /** Clients are affected now, or a failover may be impossible. */
         CRITICAL;
 
         @JsonValue
@@ -46,7 +48,7 @@ public record CheckReport(
         }
     }
 
-    /** To a question of the summary. */
+    /** The answer to one of the questions in the report's summary. */
     public enum Answer {
         YES,
         NO,
@@ -60,13 +62,13 @@ public record CheckReport(
     }
 
     /**
-     * A server that was asked.
+     * A server that the check queried.
      *
      * @param role {@code primary} or {@code standby}
-     * @param follows the server that it streams from; null: none that was asked
-     * @param synchronous whether the primary's commits count its word now
-     * @param behindBytes what it lacks of the primary's; null: not known
-     * @param hindrance why it would not take over; null: nothing is known against it
+     * @param follows the server that it streams from; null if that is none of the queried servers
+     * @param synchronous whether it is currently a synchronous standby of the primary
+     * @param behindBytes its replication lag behind the primary; null if unknown
+     * @param hindrance why it would not take over; null if no reason is known
      */
     public record Node(
             String name,
@@ -79,9 +81,9 @@ public record CheckReport(
             @Nullable String hindrance) {}
 
     /**
-     * What would hurt, with its cure; or what is not known, with the way to know.
+     * A problem with its remedy, or something that could not be determined and how to find it out.
      *
-     * @param nodes empty: it is about the cluster
+     * @param nodes the affected nodes; empty if the finding concerns the whole cluster
      */
     public record Finding(Verdict severity, List<String> nodes, String text) {}
 }

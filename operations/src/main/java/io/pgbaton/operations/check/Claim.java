@@ -1,6 +1,6 @@
 package io.pgbaton.operations.check;
 
-/** An answer, and the sentence that says it to a person. */
+/** A yes, no or unknown answer, with the sentence that states it in the report. */
 record Claim(CheckReport.Answer answer, String sentence) {
 
     static Claim yes(String sentence) {

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at a cluster that anybody leads, or nobody; changes nothing. */
+/**
+ * Checks a cluster that is run by any failover manager or none, for {@code pgbaton check}. Changes
+ * nothing.
+ */
 public final class ClusterCheck {
 
     private static final Duration RESOLVER = Duration.ofSeconds(2);
@@ -24,9 +27,10 @@ public final class ClusterCheck {
     private ClusterCheck() {}
 
     /**
-     * What is asked for.
+     * The parameters of a check.
      *
-     * @param name of the cluster in the draft; null: one is chosen
+     * @param name the cluster's name in the generated cluster file; null to choose one
+     *     automatically
      * @param allowedDifferences names of intended differences between the servers
      */
     public record Request(
@@ -35,21 +39,21 @@ public final class ClusterCheck {
             @Nullable String name,
             List<String> allowedDifferences) {}
 
-    /** What came of it. */
+    /** The outcome of a check. */
     public sealed interface Outcome {}
 
-    /** One server at least has answered. */
+    /** At least one server responded. */
     public record Seen(CheckReport report, Draft draft) implements Outcome {}
 
     /**
-     * None has.
+     * No server could be queried.
      *
-     * @param causes by what the servers have said, which of them
-     * @param password whether one wants a password, or another one
+     * @param causes the servers that failed, grouped by error message
+     * @param password whether any server requires a password, or rejected the given one
      */
     public record Unseen(Map<String, List<String>> causes, boolean password) implements Outcome {}
 
-    /** Looks. */
+    /** Discovers and queries the cluster's servers, and returns the report. */
     public static Outcome run(NodeDialer dialer, Request request, Instant now) {
         Visits visits = new Visits(dialer, request.login());
         Discovery discovery = new Discovery(visits);
@@ -69,7 +73,7 @@ public final class ClusterCheck {
         Lead lead = lead(visits, discovery, own, databases, request.patroni());
         Sights all = discovery.from(addresses(lead.members()));
         if (own.stream().allMatch(Sight::standby)) {
-            // The manager's list may have led to the primary.
+            // // The primary may have been found only through the manager's member list.
             databases = databases(visits, Lineup.own(all));
         }
         Lineup lineup =
@@ -121,7 +125,7 @@ public final class ClusterCheck {
         if (other.isPresent()) {
             return other.get();
         }
-        // Patroni wrote the configuration: it is stopped, or its sessions have another name.
+        // // If Patroni wrote the configuration, it is stopped or its sessions have another name.
         return own.stream().anyMatch(sight -> sight.marked("patroni"))
                 ? PatroniApiReader.read(primaryFirst, api)
                 : new LedByNobody();

@@ -12,18 +12,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a primary has in its databases, where only a session in each can look.
+ * Facts about the primary's databases that can be read only by connecting to each database.
  *
- * @param unlogged by database, how many such tables it has, if any
- * @param repmgr the one with that extension; null: none was seen
- * @param unseen those that nobody has looked into
+ * @param unlogged the number of unlogged tables in each database that has any
+ * @param repmgr the database with the repmgr extension; null if none was found
+ * @param unseen the databases that could not be queried
  */
 record Databases(SortedMap<String, Long> unlogged, @Nullable String repmgr, List<String> unseen) {
 
-    /** Where there is no primary. */
+    /** The empty result, used when there is no primary. */
     static final Databases NONE = new Databases(new TreeMap<>(), null, List.of());
 
-    /** Each costs the server a process. */
+    /**
+     * The maximum number of databases to query, because each connection starts a server process.
+     */
     private static final int MOST = 100;
 
     private static final int AT_ONCE = 3;
@@ -34,7 +36,7 @@ record Databases(SortedMap<String, Long> unlogged, @Nullable String repmgr, List
                    exists (select from pg_extension where extname = 'repmgr') as repmgr\
             """;
 
-    /** Looks, and gives up on the rest once the server has been silent. */
+    /** Queries the primary's databases, and skips the remaining ones after the first timeout. */
     static Databases of(Visits visits, Sight primary) {
         SortedMap<String, Long> unlogged = new TreeMap<>();
         List<String> unseen = new ArrayList<>(primary.databases());

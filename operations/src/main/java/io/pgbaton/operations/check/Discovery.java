@@ -13,12 +13,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a cluster's servers from some of them: those that they stream from, and those that stream
- * from them. Not thread-safe.
+ * Discovers all servers of a cluster from a few known ones, by following replication connections
+ * upstream and downstream. Not thread-safe.
  */
 final class Discovery {
 
-    /** No cluster has more, under all of their names. */
+    /**
+     * The maximum number of addresses to try. No cluster has more, even counting each server's
+     * aliases.
+     */
     private static final int MOST = 128;
 
     private final Visits visits;
@@ -28,14 +31,14 @@ final class Discovery {
     private final Set<NodeAddress> rejected = new HashSet<>();
     private boolean passwordRefused;
 
-    /** Which cluster it is about; null until those that were named have answered. */
+    /** The cluster's system identifier; null until one of the specified servers has responded. */
     private @Nullable String system;
 
     Discovery(Visits visits) {
         this.visits = visits;
     }
 
-    /** Goes on from these, and returns all that was seen so far. */
+    /** Continues the discovery from the given addresses, and returns all servers found so far. */
     Sights from(Collection<NodeAddress> addresses) {
         for (List<NodeAddress> next = unasked(addresses.stream());
                 !next.isEmpty();
@@ -54,7 +57,7 @@ final class Discovery {
         return sights();
     }
 
-    /** Whether a server wants a password, or another one. */
+    /** Returns whether any server requires a password, or rejected the given one. */
     boolean passwordRefused() {
         return passwordRefused;
     }

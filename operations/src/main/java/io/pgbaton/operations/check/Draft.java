@@ -11,14 +11,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster file for the servers that were seen. Pure.
+ * A cluster file generated for the servers that the check found. Performs no I/O.
  *
- * @param text which {@code pgbaton apply} reads; null: none can be written
- * @param next what stands between it and its use, or why there is none; each a sentence
+ * @param text the file, in the format that {@code pgbaton apply} reads; null if no valid file can
+ *     be generated
+ * @param next the remaining steps before the file can be used, or the reason why there is no file;
+ *     one sentence each
  */
 public record Draft(@Nullable String text, List<String> next) {
 
-    /** The oldest that pgbaton leads. */
+    /** The oldest major version of PostgreSQL that pgbaton manages. */
     private static final int OLDEST = 17;
 
     private static final String FILE =
@@ -54,7 +56,10 @@ public record Draft(@Nullable String text, List<String> next) {
             %s""";
 
     /**
-     * @param name the cluster's; null: the servers' own, where they have one that fits
+     * Generates a cluster file for the given servers.
+     *
+     * @param name the cluster's name; if null, Patroni's scope is used if it makes a valid name, or
+     *     else {@code main}
      */
     static Draft of(Lineup lineup, Lead lead, @Nullable String name) {
         String scope = lead.scope();

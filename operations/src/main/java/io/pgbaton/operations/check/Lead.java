@@ -5,63 +5,72 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The failover manager, as far as it was detected. Pure. */
+/**
+ * The failover manager that was detected in a cluster, and its expected behavior. Implementations
+ * perform no I/O.
+ */
 interface Lead {
 
-    /** The program's name; null: none was detected. */
+    /** Returns the manager's name, or null if none was detected. */
     @Nullable String name();
 
     /**
-     * Whether it would promote a standby automatically.
+     * Returns whether the manager would promote a standby automatically.
      *
-     * @param allowed the standbys that it has nothing against
-     * @param notes takes what is wrong with it, and what is not known of it
+     * @param allowed the standbys that the manager does not exclude from promotion
+     * @param notes collects the manager's problems, and what could not be determined about it
      */
     Claim acts(Lineup lineup, List<Server> allowed, ClusterSpec spec, Notes notes);
 
-    /** The nodes that it knows of. */
+    /** Returns the nodes that are registered with the manager. */
     default List<ClusterSpec.Node> members() {
         return List.of();
     }
 
-    /** Why it would not promote this standby. */
+    /** Returns the reason why the manager would not promote the standby, if there is one. */
     default Optional<String> bars(Server standby) {
         return Optional.empty();
     }
 
-    /** Whether a standby's own {@code synchronous_standby_names} applies once it is promoted. */
+    /**
+     * Returns whether a standby's own {@code synchronous_standby_names} applies once it is
+     * promoted.
+     */
     default boolean leavesSettings() {
         return true;
     }
 
-    /** Whether the check knows which settings a promoted standby would have. */
+    /** Returns whether the check knows which settings a promoted standby would have. */
     default boolean predictable() {
         return true;
     }
 
-    /** Why clients could not write to this standby after its promotion. */
+    /**
+     * Returns the reason why clients could not write to the standby after its promotion, if there
+     * is one.
+     */
     default Optional<WriteBlocker> blocksWrites(Server heir, Lineup lineup) {
         return WriteBlocker.ofOwnSettings(heir, lineup, _ -> true);
     }
 
-    /** How to make commits wait for a standby, without making a failover impossible. */
+    /** Returns advice on enabling synchronous replication without making a failover impossible. */
     default String synchronousRemedy(Lineup lineup) {
         return lineup.standbys().size() + lineup.loose().size() < 2
                 ? "add a second standby before enabling synchronous replication, since with one, commits hang whenever it is down or promoted; or accept the loss"
                 : "set synchronous_standby_names = 'ANY 1 (...)' on every node, listing the other nodes, or accept the loss";
     }
 
-    /** How to change which standbys commits wait for. */
+    /** Returns advice on changing which standbys are synchronous. */
     default String voterRemedy() {
         return "correct synchronous_standby_names";
     }
 
-    /** Patroni's name of the cluster; null: it is not Patroni. */
+    /** Returns the cluster's Patroni scope, or null if the manager is not Patroni. */
     default @Nullable String scope() {
         return null;
     }
 
-    /** Lists why each standby is barred. */
+    /** Lists the standbys that the manager would not promote, each with the reason. */
     default String barred(Lineup lineup) {
         return String.join(
                 "; ",

@@ -8,18 +8,19 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A failover manager that is recognized by its traces, and cannot be queried from here.
+ * A failover manager that is recognized by its sessions, slots or settings, but that the check
+ * cannot query.
  *
- * @param how where to find its state
- * @param leavesSettings false if it writes the settings of a new primary itself
+ * @param how advice on where to find the manager's state
+ * @param leavesSettings false if the manager writes the settings of a new primary itself
  */
 record LedByOther(String name, String how, boolean leavesSettings) implements Lead {
 
     private record Signature(LedByOther manager, Predicate<Sight> trace) {}
 
     /**
-     * The first match wins. The lists end with programs that are also used without failover, or
-     * together with another manager.
+     * The detection rules; the first match wins. Programs that are also used without failover, or
+     * together with another manager, come last.
      */
     private static final List<Signature> SIGNATURES =
             List.of(

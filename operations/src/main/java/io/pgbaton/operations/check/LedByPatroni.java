@@ -15,11 +15,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cluster that Patroni manages.
  *
- * @param state null: its API could not be queried
- * @param apiProblems by member, why its API did not answer and what to do; by {@link
+ * @param state Patroni's view of the cluster; null if its API could not be queried
+ * @param apiProblems why each member's API did not respond and what to do; keyed by {@link
  *     Defect#CLUSTER} if there is no state
- * @param guarded by the members whose own API has answered, whether their watchdog lets them lead
- * @param ttl the seconds that a dead leader's key outlives it
+ * @param guarded for each member whose own API responded, whether its watchdog allows it to become
+ *     the leader
+ * @param ttl the seconds after which the leader key of a failed leader expires
  * @param mostLag {@code maximum_lag_on_failover}, in bytes
  */
 record LedByPatroni(
@@ -31,7 +32,7 @@ record LedByPatroni(
         long mostLag)
         implements Lead {
 
-    /** What its sessions' names begin with. */
+    /** The prefix of the {@code application_name} of Patroni's sessions. */
     static final String NAME = "Patroni";
 
     @Override
@@ -46,7 +47,7 @@ record LedByPatroni(
                 : state.members().values().stream().map(PatroniMember::node).toList();
     }
 
-    /** As patroni/ha.py has it, in is_healthiest_node. */
+    /** Applies the rules of {@code is_healthiest_node} in patroni/ha.py. */
     @Override
     public Optional<String> bars(Server standby) {
         if (!runsOn(standby)) {
@@ -78,7 +79,10 @@ record LedByPatroni(
                 : Optional.empty();
     }
 
-    /** Its sessions can be given another name, so an API that answers counts too. */
+    /**
+     * Returns whether Patroni runs on the server's host. Its sessions can be renamed, so a
+     * responding API also counts.
+     */
     private boolean runsOn(Server server) {
         return server.sight().visitedBy(NAME) || guarded.containsKey(server.name());
     }
@@ -93,7 +97,7 @@ record LedByPatroni(
         return state != null;
     }
 
-    /** As patroni/ha.py has it, in process_sync_replication_prepromote. */
+    /** Applies the rules of {@code process_sync_replication_prepromote} in patroni/ha.py. */
     @Override
     public Optional<WriteBlocker> blocksWrites(Server heir, Lineup lineup) {
         if (leavesSettings()) {

@@ -11,19 +11,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster that repmgr manages, judged by the rules of its election (repmgrd-physical.c,
- * do_election). Whether repmgrd promotes or only monitors is in its configuration file alone, so
- * the answer is never yes.
+ * A cluster that repmgr manages, evaluated by the rules of repmgr's election (repmgrd-physical.c,
+ * do_election). Only repmgr's configuration file shows whether repmgrd promotes or merely monitors,
+ * so automatic failover is never reported as certain.
  *
- * @param registrations empty where the role may not read them
- * @param daemons by a server's id; absent where that is not known
- * @param witnessesUp the names of the witnesses that answered
+ * @param registrations the rows of {@code repmgr.nodes}; empty if the role may not read them
+ * @param daemons the state of repmgrd by server id; no entry if the state is unknown
+ * @param witnessesUp the names of the witnesses that responded
  */
 record LedByRepmgr(
         List<Registration> registrations, Map<String, Daemon> daemons, Set<String> witnessesUp)
         implements Lead {
 
-    /** Of its sessions, its library and its extension. */
+    /** The name of repmgr's sessions, library and extension. */
     static final String NAME = "repmgr";
 
     /** The state of repmgrd on a server's host. */
@@ -37,8 +37,8 @@ record LedByRepmgr(
      * A row of {@code repmgr.nodes}.
      *
      * @param type {@code primary}, {@code standby} or {@code witness}
-     * @param upstream the name of its upstream node; empty: none
-     * @param address null if its conninfo names no host that can be reached from here
+     * @param upstream the name of its upstream node; empty if it has none
+     * @param address its address; null if its conninfo names no host that the check can use
      */
     record Registration(
             String name,
@@ -49,7 +49,10 @@ record LedByRepmgr(
             String location,
             @Nullable NodeAddress address) {
 
-        /** A witness is a server of its own, with none of the data. */
+        /**
+         * Returns whether the node is a witness: a separate server that holds none of the cluster's
+         * data.
+         */
         boolean witness() {
             return type.equals("witness");
         }
@@ -80,7 +83,10 @@ record LedByRepmgr(
                 .toList();
     }
 
-    /** Whether repmgrd is known to run nowhere, so that repmgr is only a set of tools here. */
+    /**
+     * Returns whether repmgrd is stopped on every node where its state is known, so that repmgr is
+     * used only for its commands.
+     */
     boolean idle() {
         return !daemons.isEmpty() && daemons.values().stream().allMatch(Daemon.STOPPED::equals);
     }
@@ -121,7 +127,10 @@ record LedByRepmgr(
                                 .formatted(primary.location()));
     }
 
-    /** repmgr gives a standby its node name as application_name. */
+    /**
+     * Finds a standby's row by its name or its application_name, which repmgr sets to the node
+     * name.
+     */
     private Optional<Registration> registration(Server standby) {
         return Stream.of(standby.name(), standby.sight().streamsAs())
                 .flatMap(name -> registrations.stream().filter(node -> node.name().equals(name)))
@@ -134,7 +143,7 @@ record LedByRepmgr(
                 .findFirst();
     }
 
-    /** The standbys and witnesses that take part in an election. */
+    /** Returns the standbys and witnesses that take part in an election. */
     private List<Registration> voters(Registration primary) {
         return registrations.stream()
                 .filter(node -> node.active() && node.upstream().equals(primary.name()))
@@ -145,7 +154,7 @@ record LedByRepmgr(
         return voters.stream().anyMatch(voter -> voter.location().equals(primary.location()));
     }
 
-    /** A standby follows the new primary only if its repmgrd is running. */
+    /** Takes into account that a standby follows the new primary only if its repmgrd is running. */
     @Override
     public Optional<WriteBlocker> blocksWrites(Server heir, Lineup lineup) {
         return WriteBlocker.ofOwnSettings(
@@ -200,7 +209,10 @@ record LedByRepmgr(
                 "repmgr is set up, but would promote no standby, since repmgrd is not running; whether another program would is unknown.");
     }
 
-    /** An election needs more than half of the voters, and one in the primary's location. */
+    /**
+     * Records a warning, and returns a caveat for the summary, if too many voters are unreachable.
+     * An election needs more than half of the voters, including one in the primary's location.
+     */
     private Optional<String> absentVoters(Registration primary, Lineup lineup, Notes notes) {
         List<Registration> voters = voters(primary);
         List<Registration> present = voters.stream().filter(one -> isUp(one, lineup)).toList();

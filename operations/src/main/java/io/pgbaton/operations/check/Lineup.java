@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers of one cluster, each with a name. Pure.
+ * The servers of one cluster, each with a unique name. Performs no I/O.
  *
- * @param others servers that were named, and are of another cluster
- * @param loose standbys that stream, and could not be asked
+ * @param others the specified servers that belong to another cluster
+ * @param loose the streams of standbys that could not be queried
  */
 record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose, Sights sights) {
 
     /**
-     * Lines up the cluster that most of them belong to.
+     * Selects the cluster to which most of the servers belong, and names its servers.
      *
-     * @param members as a failover manager calls them
+     * @param members the nodes, with the names that the failover manager uses
      */
     static Lineup of(Sights sights, List<ClusterSpec.Node> members) {
         Streams streams = Streams.among(sights);
@@ -57,7 +57,10 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
                 sights);
     }
 
-    /** Those of the system that has most of them; of equal ones, that which was named first. */
+    /**
+     * Returns the servers with the most common system identifier. In a tie, the cluster that was
+     * specified first wins.
+     */
     static List<Sight> own(Sights sights) {
         Map<String, List<Sight>> systems = new LinkedHashMap<>();
         sights.all()
@@ -68,7 +71,7 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
         return systems.values().stream().max(Comparator.comparingInt(List::size)).orElseThrow();
     }
 
-    /** The best first; the last is nobody else's. */
+    /** Returns the possible names for a server, best first. The last one is always unique. */
     private static Stream<String> names(
             Sights sights, Streams streams, List<ClusterSpec.Node> members, Sight sight) {
         String streamsAs = ownStreamName(sights, sight);
@@ -100,7 +103,10 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
         return names.stream();
     }
 
-    /** A standby's {@code application_name}; empty if another standby uses it too. */
+    /**
+     * Returns a standby's {@code application_name}, or an empty string if another standby uses it
+     * too.
+     */
     private static String ownStreamName(Sights sights, Sight sight) {
         String name = sight.streamsAs();
         long receivers = sights.all().stream().filter(one -> one.streamsAs().equals(name)).count();
@@ -112,7 +118,7 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
         return Math.max(receivers, senders) > 1 ? "" : name;
     }
 
-    /** The addresses at which standbys stream from this server. */
+    /** Returns the addresses that standbys use to stream from the given server. */
     private static List<NodeAddress> aliases(Sights sights, Streams streams, Sight sight) {
         List<NodeAddress> aliases = new ArrayList<>();
         for (Sight standby : sights.all()) {
@@ -128,7 +134,7 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
     private static @Nullable Long behind(Sights sights, Streams streams, Sight sight) {
         long behind = 0;
         Sight at = sight;
-        // Standbys may stream from each other in a circle.
+        // // Limit the hops, because standbys may stream from each other in a cycle.
         for (int hops = 0; at.standby(); hops++) {
             Streams.Flow flow = streams.of().get(at.id());
             if (flow == null || hops > streams.of().size()) {
@@ -143,12 +149,12 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
         return behind;
     }
 
-    /** Whether no standby is known, not even one that could not be queried. */
+    /** Returns whether no standby is known, not even one that could not be queried. */
     boolean alone() {
         return standbys().isEmpty() && loose.isEmpty();
     }
 
-    /** One, where all is well. */
+    /** Returns the servers that are not in recovery. A healthy cluster has exactly one. */
     List<Server> primaries() {
         return servers.stream().filter(server -> !server.sight().standby()).toList();
     }
@@ -165,7 +171,10 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
                 .name();
     }
 
-    /** Where the others have it: who asks may be on its host, or behind a tunnel. */
+    /**
+     * Returns the host at which other machines can reach the server. The check itself may have
+     * connected locally or through a tunnel.
+     */
     String host(Server server) {
         Streams.Flow own = server.stream();
         String reached = server.sight().address().host();
@@ -179,7 +188,9 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
                 .orElse(UnixSockets.isDirectory(reached) ? "localhost" : reached);
     }
 
-    /** The hosts that standbys elsewhere stream from it by. */
+    /**
+     * Returns the non-local host names and addresses that standbys use to stream from the server.
+     */
     Stream<String> calledBy(Server server) {
         return servers.stream()
                 .flatMap(other -> Stream.ofNullable(calls(other, server)))

@@ -9,18 +9,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A server's logical replication slots, and whether it is set up to receive copies of the primary's
- * (PostgreSQL manual, "Replication Slot Synchronization"). Pure.
+ * A server's logical replication slots, and whether the server is set up to receive copies of the
+ * primary's slots (PostgreSQL manual, "Replication Slot Synchronization"). Performs no I/O.
  *
- * @param names those that would be usable if it were the primary
- * @param failover those that were created with {@code failover = true}
- * @param settingsOff which of the settings that slot synchronization needs are off
+ * @param names the slots that would be usable if the server were the primary
+ * @param failover the slots that were created with {@code failover = true}
+ * @param settingsOff the settings that slot synchronization needs and that are off
  */
 record LogicalSlots(Set<String> names, Set<String> failover, List<String> settingsOff) {
 
     static final LogicalSlots NONE = new LogicalSlots(Set.of(), Set.of(), List.of());
 
-    /** Notes the primary's slots that a standby lacks, each with the remedy for its cause. */
+    /**
+     * Records a finding for the primary's logical slots that a standby lacks, with the remedy for
+     * each cause.
+     */
     static void noteMissing(Sight primary, Server heir, Lead lead, Notes notes) {
         Map<String, List<String>> byRemedy =
                 primary.logicalSlots().names().stream()

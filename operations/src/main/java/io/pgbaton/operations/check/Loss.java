@@ -9,7 +9,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Whether commits that the primary has confirmed could be lost with it. Pure. */
+/**
+ * Determines whether commits that the primary has confirmed could be lost if it fails (RPO).
+ * Performs no I/O.
+ */
 final class Loss {
 
     private final Lineup lineup;
@@ -27,6 +30,8 @@ final class Loss {
     }
 
     /**
+     * Returns whether a failover could lose confirmed commits, and records the related findings.
+     *
      * @param heirs the standbys of which one would be promoted
      */
     Claim of(List<Server> heirs, Databases databases) {
@@ -57,7 +62,8 @@ final class Loss {
         }
         List<Sight.Sender> others =
                 acknowledging.stream().filter(sender -> !isOfAnHeir(sender, heirs)).toList();
-        // Each commit is on so many of them: one is an heir where the others are too few.
+        // // Each commit is on needed() standbys. It is certain to be on a promotion candidate only
+        // if there are fewer other synchronous standbys than that.
         if (others.size() >= primary.commits().names().needed()) {
             return elsewhere(others, heirs);
         }
@@ -77,7 +83,10 @@ final class Loss {
         return synchronous(holders, heirs, databases);
     }
 
-    /** Whether the stream is known to end at one of the heirs, if not at which. */
+    /**
+     * Returns whether the WAL sender is known to stream to one of the promotion candidates, even if
+     * it is unclear to which.
+     */
     private boolean isOfAnHeir(Sight.Sender sender, List<Server> heirs) {
         List<Server> owners = owners(sender);
         return !owners.isEmpty()
@@ -95,7 +104,10 @@ final class Loss {
         return owners(sender).stream().anyMatch(owner -> owner.possible().size() > 1);
     }
 
-    /** Whether its own WAL position has reached the primary's, which was read earlier. */
+    /**
+     * Returns whether the standby's own WAL position has reached the primary's position, which was
+     * read earlier.
+     */
     private boolean isCurrent(Server standby) {
         return lineup.sights().positions().of(standby.sight()) >= primary.position();
     }

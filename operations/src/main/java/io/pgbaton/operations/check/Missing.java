@@ -10,13 +10,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The servers that there are signs of, and that could not be queried. Pure. */
+/** Reports the servers that appear to exist but could not be queried. Performs no I/O. */
 final class Missing {
 
     private Missing() {}
 
     /**
-     * @param named by the connection string
+     * Records a finding for each server that could not be queried or belongs to another cluster.
+     *
+     * @param named the servers listed in the connection string
      */
     static void note(Lineup lineup, Lead lead, List<NodeAddress> named, Notes notes) {
         Sights sights = lineup.sights();
@@ -74,9 +76,13 @@ final class Missing {
                                 : "add its address and port to the hosts");
     }
 
-    /** A standby that is down streams from nobody, and is found by what was left for it. */
+    /**
+     * Reports the primary's inactive physical slots, which are the only sign of a standby that is
+     * down.
+     */
     private static void signs(Server primary, Lineup lineup, Notes notes) {
-        // Patroni keeps one on the primary also for a standby that streams from another.
+        // // Patroni also keeps a slot on the primary for a standby that streams from another
+        // standby.
         List<String> present =
                 lineup.standbys().stream()
                         .map(standby -> SlotNames.suffix(standby.name()))

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Gathers what is wrong and what is not known. Not thread-safe. */
+/** Collects a check's findings, and the things that it could not determine. Not thread-safe. */
 final class Notes {
 
     private final List<Defect> defects = new ArrayList<>();
@@ -19,20 +19,25 @@ final class Notes {
         defects.add(defect);
     }
 
-    /** One by which data would be lost: it goes before all others of its weight. */
+    /**
+     * Adds a finding about data loss, which is listed before all other findings of the same
+     * severity.
+     */
     void loss(Defect defect) {
         defects.add(losses++, defect);
     }
 
     /**
-     * @param node or {@link Defect#CLUSTER}
-     * @param text what is not known, why not, and how one can know
+     * Records something that the check could not determine.
+     *
+     * @param node the node's name, or {@link Defect#CLUSTER}
+     * @param text what is unknown, why, and how to find it out
      */
     void unknown(String node, String text) {
         unknown.add(Defect.weak(node, text));
     }
 
-    /** The worst first. */
+    /** Returns the findings, most severe first. */
     List<CheckReport.Finding> findings() {
         return grouped(
                 new Readiness(defects).defects(),
@@ -46,7 +51,7 @@ final class Notes {
         return grouped(unknown, _ -> CheckReport.Verdict.UNKNOWN);
     }
 
-    /** What several nodes have in common is said once. */
+    /** Merges findings with the same text into one finding that lists all affected nodes. */
     private static List<CheckReport.Finding> grouped(
             List<Defect> all, Function<Defect, CheckReport.Verdict> severity) {
         return all.stream()

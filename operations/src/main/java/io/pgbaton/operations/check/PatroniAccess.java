@@ -10,18 +10,22 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the user passed for Patroni's REST API, and the advice that fits it when a request fails.
+ * The user's options for Patroni's REST API. Also provides the advice that fits these options when
+ * a request fails.
  *
- * @param url null: the default port of the servers' hosts
+ * @param url the API's address; null to use the default port on the servers' hosts
  */
 public record PatroniAccess(@Nullable ServerAddress url, TlsFiles tls) {
 
-    /** Whether certificates were given, so that plain HTTP must not be used. */
+    /** Returns whether certificates were given, in which case plain HTTP must not be used. */
     boolean secured() {
         return !tls.equals(TlsFiles.NONE);
     }
 
-    /** Why a request to this address failed, and what to do; continues after the address. */
+    /**
+     * Returns why a request to the API failed and what to do, as a clause that follows the API's
+     * address.
+     */
     String explain(ServerAddress api, @Nullable Throwable failure) {
         if (failure instanceof ConnectException) {
             return "refuses connections or cannot be resolved; " + addressAdvice(api);
@@ -60,7 +64,7 @@ public record PatroniAccess(@Nullable ServerAddress url, TlsFiles tls) {
                         + tls.certificate();
     }
 
-    /** What to do about an address at which this cluster's Patroni does not answer. */
+    /** Returns advice for an address at which this cluster's Patroni does not respond. */
     String addressAdvice(ServerAddress api) {
         if (url == null) {
             return "if the API is at another address, pass --patroni URL";

@@ -28,7 +28,10 @@ final class PatroniApiReader {
 
     private static final int USUAL_PORT = 8008;
 
-    /** Patroni's defaults (its manual, "Dynamic Configuration Settings"). */
+    /**
+     * The default of {@code ttl}, from Patroni's manual ("Dynamic Configuration Settings"), like
+     * the default lag below.
+     */
     private static final long USUAL_TTL = 30;
 
     private static final long USUAL_LAG = 1 << 20;
@@ -36,10 +39,10 @@ final class PatroniApiReader {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     /**
-     * The result of a first request.
+     * The result of the first request to an API address.
      *
-     * @param api the address with the scheme that it turned out to use
-     * @param problem null: a member of this cluster answered
+     * @param api the address, with the scheme that the API turned out to use
+     * @param problem why the request failed; null if a member of this cluster responded
      * @param listening whether anything accepted the connection
      */
     private record Greeting(ServerAddress api, @Nullable String problem, boolean listening) {}
@@ -56,8 +59,10 @@ final class PatroniApiReader {
     }
 
     /**
-     * @param sights the servers that Patroni may run; at least one, and the primary first, since a
-     *     standby cluster has a Patroni of its own
+     * Finds Patroni's API and reads the cluster's state from it.
+     *
+     * @param sights the servers that Patroni may be running; at least one, and the primary first,
+     *     because a standby cluster has its own Patroni
      */
     static LedByPatroni read(List<Sight> sights, PatroniAccess access) {
         String scheme = access.secured() ? "https" : "http";
@@ -74,7 +79,10 @@ final class PatroniApiReader {
         }
     }
 
-    /** A socket does not show its server's address, and the API may not listen on loopback. */
+    /**
+     * Returns the hosts on which to try the API. For a server reached by Unix socket these include
+     * its standbys, because its own address is unknown and the API may not listen on loopback.
+     */
     private static Stream<String> hosts(Sight sight) {
         if (!UnixSockets.isDirectory(sight.address().host())) {
             return Stream.of(sight.address().host());
@@ -86,7 +94,10 @@ final class PatroniApiReader {
                         .flatMap(sender -> Stream.ofNullable(sender.address())));
     }
 
-    /** The first API that answers describes the cluster, and each member describes itself. */
+    /**
+     * Reads the cluster's state from the first API that responds, and each member's state from that
+     * member's own API.
+     */
     private LedByPatroni ask(List<ServerAddress> apis) {
         List<Greeting> greetings =
                 List.copyOf(Visits.each(apis, apis.size(), one -> greet(one, "")).values());
@@ -114,7 +125,10 @@ final class PatroniApiReader {
         }
     }
 
-    /** Returns, for each member whose API does not answer, why not. */
+    /**
+     * Queries each remaining member's API, and returns the error for each one that does not
+     * respond.
+     */
     private Map<String, String> greetMembers(PatroniState state) {
         List<PatroniMember> rest =
                 state.members().values().stream()
@@ -136,7 +150,7 @@ final class PatroniApiReader {
      * Records what a member reports about itself. An API that listens but does not answer HTTP is
      * tried with HTTPS.
      *
-     * @param member its name, which older versions do not report
+     * @param member the member's name, which older versions of Patroni do not report
      */
     private Greeting greet(ServerAddress api, String member) {
         try {
@@ -187,7 +201,9 @@ final class PatroniApiReader {
     }
 
     /**
-     * @throws IOException with a cause only if no HTTP response arrived
+     * Sends a GET request to the API and parses the JSON response.
+     *
+     * @throws IOException if the request fails; it has a cause only if no HTTP response arrived
      */
     private JsonNode get(ServerAddress api, String path) throws IOException {
         HttpResponse<byte[]> answer;

@@ -8,14 +8,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Patroni's synchronous mode does after a promotion, and when it is safe to enable
- * (patroni/postgresql/sync.py). Pure.
+ * Models what Patroni's synchronous mode does after a promotion, and when it is safe to enable
+ * (patroni/postgresql/sync.py). Performs no I/O.
  *
- * @param state null: Patroni's API could not be queried
+ * @param state Patroni's view of the cluster; null if its API could not be queried
  */
 record PatroniSynchronousMode(@Nullable PatroniState state, Lineup lineup) {
 
-    /** In strict mode a new primary confirms no commit until a standby streams from it. */
+    /**
+     * Returns why commits would hang after the standby's promotion, if they would. In strict mode a
+     * new primary confirms no commit until a standby streams from it.
+     */
     Optional<WriteBlocker> blocksWrites(Server heir) {
         Sight primary = lineup.primaries().getFirst().sight();
         List<Streams.Flow> others =
@@ -41,7 +44,8 @@ record PatroniSynchronousMode(@Nullable PatroniState state, Lineup lineup) {
         if (!state.strict() || others.stream().anyMatch(flow -> maySync(flow.sender().name()))) {
             return Optional.empty();
         }
-        // Some versions of Patroni write *, which any other receiver of WAL satisfies.
+        // // Some versions of Patroni set synchronous_standby_names to *, which any WAL receiver
+        // satisfies.
         if (!others.isEmpty() || primary.senders().stream().anyMatch(one -> !one.standby())) {
             return Optional.of(
                     new WriteBlocker(
@@ -61,7 +65,10 @@ record PatroniSynchronousMode(@Nullable PatroniState state, Lineup lineup) {
         return member != null && member.noSyncTag() == null;
     }
 
-    /** With synchronous_mode, Patroni promotes only a synchronous standby: there must be one. */
+    /**
+     * Returns advice on enabling synchronous replication. With synchronous_mode, Patroni promotes
+     * only a synchronous standby, so a member must be eligible to be one.
+     */
     String remedy() {
         if (state == null) {
             return "see synchronous_mode in patronictl show-config; Patroni fails over in that mode only if a promotable standby has no tag nosync";

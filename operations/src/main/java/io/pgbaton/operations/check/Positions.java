@@ -10,17 +10,18 @@ import java.util.Map;
 /**
  * WAL positions, in bytes, that show which row of {@code pg_stat_replication} can belong to which
  * standby. The order of the reads makes them comparable under load: first the rows (in the {@link
- * Sight}s), then each standby's own position, then what each row has been sent.
+ * Sight}s), then each standby's own position, then the position sent for each row.
  *
- * @param held by a standby's id, how much WAL it has
- * @param sent by an upstream's id and the process id of its WAL sender, how much that has sent
+ * @param held the end of each standby's WAL, by server id
+ * @param sent the position that each WAL sender has sent, by the upstream's server id and the
+ *     sender's process id
  */
 record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
 
-    /** Excludes nothing. */
+    /** The absence of positions, which rules out no match between a row and a standby. */
     static final Positions UNKNOWN = new Positions(Map.of(), Map.of());
 
-    /** The end of the WAL that a primary or a standby has on disk. */
+    /** An SQL expression for the end of the WAL that a primary or standby has on disk. */
     static final String OWN =
             """
             (case when pg_is_in_recovery() then greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
@@ -30,7 +31,7 @@ record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
     private static final String SENT =
             "select pid, sent_lsn - '0/0' as sent from pg_stat_replication where state = 'streaming' and sent_lsn is not null";
 
-    /** A server that no longer answers is left out. */
+    /** Reads the positions from the given servers, skipping any that no longer respond. */
     static Positions read(Visits visits, List<Sight> sights) {
         Map<String, Long> held =
                 fromEach(
@@ -69,17 +70,17 @@ record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
         return sent;
     }
 
-    /** The latest position that a server has reported of itself. */
+    /** Returns the latest WAL position that the server has reported for itself. */
     long of(Sight server) {
         return held.getOrDefault(server.id(), server.position());
     }
 
-    /** Whether the stream's receiver had confirmed WAL that this standby does not have. */
+    /** Returns whether the stream's receiver had confirmed WAL that this standby does not have. */
     boolean lacksConfirmed(Sight standby, Streams.Flow flow) {
         return held.getOrDefault(standby.id(), Long.MAX_VALUE) < flow.sender().flushed();
     }
 
-    /** Whether this standby had more WAL than the stream was ever sent. */
+    /** Returns whether this standby had more WAL than was ever sent on the stream. */
     boolean hasMoreThanSent(Sight standby, Streams.Flow flow) {
         return held.getOrDefault(standby.id(), 0L)
                 > sent.getOrDefault(flow.upstream().id(), Map.of())

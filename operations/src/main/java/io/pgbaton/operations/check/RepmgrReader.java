@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what repmgr has in its database; changes nothing. */
+/** Reads repmgr's node table and daemon state from repmgr's database. Changes nothing. */
 final class RepmgrReader {
 
     private static final String MAY =
@@ -37,7 +37,10 @@ final class RepmgrReader {
 
     private final Visits visits;
 
-    /** Empty: it is one of those that nobody could look into. */
+    /**
+     * The name of repmgr's database; empty if it may be one of the databases that could not be
+     * queried.
+     */
     private final String database;
 
     private RepmgrReader(Visits visits, String database) {
@@ -45,7 +48,10 @@ final class RepmgrReader {
         this.database = database;
     }
 
-    /** Empty where repmgr has left no trace. */
+    /**
+     * Returns a reader if repmgr's extension, sessions or library indicate that the cluster uses
+     * it.
+     */
     static Optional<RepmgrReader> among(Visits visits, List<Sight> sights, Databases databases) {
         boolean loaded =
                 sights.stream().anyMatch(sight -> sight.marks().contains(LedByRepmgr.NAME));
@@ -69,9 +75,9 @@ final class RepmgrReader {
     }
 
     /**
-     * Reads the registered nodes, and finds the servers among them that were not seen yet.
+     * Reads the registered nodes, and queries those that have not been discovered yet.
      *
-     * @param first whose copy of the table is read
+     * @param first the server from which {@code repmgr.nodes} is read
      */
     LedByRepmgr read(Sight first, Discovery discovery) {
         List<LedByRepmgr.Registration> nodes = registrations(first);
@@ -89,7 +95,10 @@ final class RepmgrReader {
         return new LedByRepmgr(nodes, daemons(Lineup.own(sights)), witnesses);
     }
 
-    /** A witness has roles of its own, so a rejected login shows that it is running too. */
+    /**
+     * Returns whether a witness is running. A rejected login also counts, because a witness has its
+     * own roles.
+     */
     private boolean isUp(@Nullable NodeAddress witness) {
         if (witness == null) {
             return false;
@@ -98,7 +107,7 @@ final class RepmgrReader {
         return answer.value() != null || answer.rejected();
     }
 
-    /** None where the table may not be read. */
+    /** Returns the rows of {@code repmgr.nodes}, or an empty list if the table cannot be read. */
     private List<LedByRepmgr.Registration> registrations(Sight sight) {
         List<LedByRepmgr.Registration> nodes = new ArrayList<>();
         Rows rows = ask(sight, NODES).orElse(new Rows(List.of(), List.of()));
@@ -116,7 +125,10 @@ final class RepmgrReader {
         return nodes;
     }
 
-    /** Null if only a service file on the cluster's hosts has the address. */
+    /**
+     * Returns the address in a node's conninfo, or null if the conninfo is invalid or only refers
+     * to a service file on the cluster's hosts.
+     */
     private static @Nullable NodeAddress address(String conninfo, Sight beside) {
         Map<String, String> said;
         try {
@@ -134,7 +146,7 @@ final class RepmgrReader {
                 port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : ConnectionString.USUAL_PORT);
     }
 
-    /** By a server's id, where it can be told. */
+    /** Returns the state of repmgrd by server id, for the servers where it can be determined. */
     private Map<String, LedByRepmgr.Daemon> daemons(List<Sight> sights) {
         Map<String, LedByRepmgr.Daemon> daemons = new HashMap<>();
         Visits.each(sights, sights.size(), this::daemon)
@@ -144,7 +156,10 @@ final class RepmgrReader {
         return daemons;
     }
 
-    /** A daemon keeps a session in that database. */
+    /**
+     * Returns the state of repmgrd on one server. A running repmgrd always has a session in
+     * repmgr's database.
+     */
     private Optional<LedByRepmgr.Daemon> daemon(Sight sight) {
         if (!database.isEmpty()
                 && sight.visitors().stream()

@@ -4,12 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server in its place in the cluster.
+ * A server together with its place in the cluster's replication topology.
  *
- * @param name what people call it
- * @param stream null: no server that was queried streams to it
- * @param possible the streams that may be its own: several if they cannot be distinguished
- * @param behind the bytes that it lacks of the primary's; null: no stream leads from there to it
+ * @param name the name used in the report
+ * @param stream the stream that it receives; null if no queried server streams to it
+ * @param possible the streams that may be its own; several if they cannot be distinguished
+ * @param behind its lag behind the primary in bytes; null if no chain of streams connects it to the
+ *     primary
  */
 record Server(
         String name,
@@ -18,7 +19,9 @@ record Server(
         List<Streams.Flow> possible,
         @Nullable Long behind) {
 
-    /** Whether this may be its own stream from that server. */
+    /**
+     * Returns whether the given WAL sender of the upstream server may be streaming to this server.
+     */
     boolean mayHave(Sight upstream, Sight.Sender sender) {
         return possible.stream()
                 .anyMatch(
@@ -27,7 +30,7 @@ record Server(
                                         && flow.sender().pid() == sender.pid());
     }
 
-    /** Whether its upstream's commits are known to wait for it. */
+    /** Returns whether this server is known to be a synchronous standby of its upstream. */
     boolean synchronous() {
         return stream != null
                 && !stream.upstream().commits().alone()
@@ -38,7 +41,7 @@ record Server(
         return stream != null && stream.upstream().id().equals(upstream.sight().id());
     }
 
-    /** Whether it streams from the primary, or from this standby. */
+    /** Returns whether this server streams from the primary or from the given standby. */
     boolean streamsFromPrimaryOr(Server standby) {
         return streamsFrom(standby) || (stream != null && !stream.upstream().standby());
     }

@@ -27,7 +27,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Puts servers before the rules of {@link Readiness}, as if a cluster file had declared them. */
+/**
+ * Applies the rules of {@link Readiness} to discovered servers, as if a cluster file had declared
+ * them.
+ */
 final class ServerRules {
 
     private static final Path NOWHERE = Path.of("/");
@@ -36,17 +39,20 @@ final class ServerRules {
     private final Lead lead;
     private final Comparison comparison;
 
-    /** The roles that standbys stream with. */
+    /** The roles that the standbys use for replication. */
     private final SortedSet<String> roles = new TreeSet<>();
 
     /**
-     * How standbys are compared with the primary.
+     * The parameters for comparing standbys with the primary.
      *
      * @param allowed the differences that the command line declares as intended
      */
     record Comparison(List<String> allowed, Function<Lineup, DatabaseUsage.Source> usage) {
 
-        /** Reads the primary's databases with the check's own login, if a difference needs that. */
+        /**
+         * Returns a comparison that queries the primary's databases with the check's own login, if
+         * a difference requires that.
+         */
         static Comparison of(Visits visits, List<String> allowed) {
             return new Comparison(
                     allowed,
@@ -76,7 +82,7 @@ final class ServerRules {
         receivers().map(Sight.Receiver::user).forEach(roles::add);
     }
 
-    /** What the rules read of a cluster file. */
+    /** Builds a synthetic cluster spec with the values that the readiness rules need. */
     ClusterSpec spec() {
         String scope = lead.scope();
         String user = roles.isEmpty() ? "" : roles.first();
@@ -123,16 +129,17 @@ final class ServerRules {
     }
 
     /**
-     * Judges, and notes what the rules could not see.
+     * Applies the readiness rules, and records what they could not check.
      *
-     * @param resolver a host's address; empty where it has none
+     * @param resolver resolves a host name to its address; returns empty if it has none
      */
     Readiness judge(Function<String, Optional<InetAddress>> resolver, Instant now, Notes notes) {
         boolean oneRole = roles.size() == 1 && !roles.first().isEmpty();
         Map<String, NodeFitness> nodes = new TreeMap<>();
         for (Server server : lineup.servers()) {
             NodeFitness fitness = server.sight().fitness();
-            // Each was read for the role that it streams with, or is streamed from with.
+            // // Each server's pg_hba.conf was read for the replication role that it or its
+            // standbys use.
             boolean forThatRole =
                     oneRole
                             && (server.sight().receiver() != null
@@ -180,7 +187,7 @@ final class ServerRules {
                         : "since no one role is known that they stream with: look there");
     }
 
-    /** Where it comes from when it follows another. */
+    /** Returns the client address that the server would have when it streams from another node. */
     private InetAddress source(Server server, Function<String, Optional<InetAddress>> resolver) {
         Streams.Flow stream = server.stream();
         String seen = stream == null ? null : stream.sender().address();
@@ -188,7 +195,7 @@ final class ServerRules {
         if (seen != null && !Hosts.loopback(seen)) {
             return InetAddress.ofLiteral(seen);
         }
-        // Its standbys know the network that is for replication.
+        // // The address that its standbys use is on the replication network.
         return lineup.calledBy(server)
                 .findFirst()
                 .or(

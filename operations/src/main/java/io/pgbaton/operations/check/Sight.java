@@ -8,18 +8,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one server has said of itself. Sizes in bytes.
+ * A snapshot of the state that one server reported to the check. Sizes are in bytes.
  *
- * @param address where it was reached
- * @param id the same wherever it is reached, and no other server's
- * @param system the same for a primary and its standbys
- * @param port the one that it listens at, whatever leads there
+ * @param address the address at which the server was reached
+ * @param id a unique id of the server, independent of the address used
+ * @param system the system identifier, which a primary shares with its standbys
+ * @param port the port on which the server listens, which may differ from the port in the address
  * @param position the end of the WAL that it has on disk
- * @param receiver null on a primary, and on a standby that is told of no upstream
- * @param visitors whose sessions it has
+ * @param receiver its replication connection; null on a primary, and on a standby with no upstream
+ *     configured
+ * @param visitors its client sessions
  * @param marks its libraries and extensions, the prefixes of their settings, and {@code patroni} if
  *     Patroni wrote its configuration
- * @param filesRead whether the role may see what its configuration files say
+ * @param filesRead whether the role may read the settings in its configuration files
  */
 record Sight(
         NodeAddress address,
@@ -41,30 +42,34 @@ record Sight(
         NodeFitness fitness) {
 
     /**
-     * What it does with a commit, or would as a primary.
+     * The settings that govern commits on the server, or would once it is the primary.
      *
-     * @param level {@code synchronous_commit}; null: a setting of the role or database hides it
-     * @param readOnly {@code default_transaction_read_only}; null: it is hidden in the same way
+     * @param level {@code synchronous_commit}; null if a setting of the role or database hides the
+     *     server's value
+     * @param readOnly {@code default_transaction_read_only}; null if it is hidden in the same way
      */
     record Commits(SynchronousNames names, @Nullable String level, @Nullable Boolean readOnly) {
 
-        /** Whether they are known to wait for no standby. */
+        /** Returns whether commits are known not to wait for any standby. */
         boolean alone() {
             return names.needed() == 0 || !waitsIfNamed();
         }
 
-        /** Whether they may wait for standbys, once there are synchronous ones. */
+        /**
+         * Returns whether {@code synchronous_commit} may let commits wait once synchronous standbys
+         * are configured.
+         */
         boolean waitsIfNamed() {
             return !"off".equals(level) && !"local".equals(level);
         }
     }
 
     /**
-     * How a standby streams, or tries to.
+     * A standby's active or configured replication connection.
      *
-     * @param name its {@code application_name} at its upstream
-     * @param slot empty: none
-     * @param user empty: not known
+     * @param name its {@code application_name} on the upstream server
+     * @param slot its replication slot; empty if it uses none
+     * @param user its replication role; empty if unknown
      */
     record Receiver(
             boolean streams,
@@ -76,19 +81,21 @@ record Sight(
             String sslmode) {}
 
     /**
-     * @param backlog received and not replayed
+     * The state of WAL replay on a standby.
+     *
+     * @param backlog the WAL that was received but not yet replayed
      */
     record Replay(boolean paused, long backlog) {}
 
     /**
-     * Somebody who streams from it.
+     * A replication connection to this server, from {@code pg_stat_replication}.
      *
-     * @param address null: by a Unix socket
-     * @param slot empty: none
-     * @param standby whether it replays, which neither an archiver nor a subscriber does
-     * @param acknowledges whether commits count its word now
-     * @param behind what it has not flushed
-     * @param flushed the WAL position up to which it has confirmed a flush
+     * @param address the client's address; null for a Unix socket
+     * @param slot the replication slot; empty if none is used
+     * @param standby whether the client replays WAL, unlike a WAL archiver or a logical subscriber
+     * @param acknowledges whether the client currently counts as a synchronous standby
+     * @param behind the WAL that the client has not flushed yet
+     * @param flushed the WAL position up to which the client has confirmed a flush
      */
     record Sender(
             int pid,
@@ -101,25 +108,28 @@ record Sight(
             long behind,
             long flushed) {
 
-        /** For people. */
+        /** Returns the client's name and address, for use in messages. */
         String told() {
             return address == null ? name : name + " at " + address;
         }
     }
 
-    /** A session, by its {@code application_name} and its database. */
+    /** A client session, identified by its {@code application_name} and its database. */
     record Visitor(String application, String database) {}
 
     boolean standby() {
         return fitness.inRecovery();
     }
 
-    /** Its {@code application_name} at its upstream; empty if it has no upstream. */
+    /**
+     * Returns this standby's {@code application_name} on its upstream, or an empty string if it has
+     * no upstream.
+     */
     String streamsAs() {
         return receiver == null ? "" : receiver.name();
     }
 
-    /** Whether it is a standby that applies WAL with a delay. */
+    /** Returns whether this server is a standby that applies WAL with a delay. */
     boolean delayed() {
         return standby() && !fitness.settings().time("recovery_min_apply_delay").isZero();
     }
@@ -128,7 +138,10 @@ record Sight(
         return Stream.of(any).anyMatch(marks::contains);
     }
 
-    /** Whether a name, role or slot of one of its streams matches a regular expression. */
+    /**
+     * Returns whether the name, role or slot of any of this server's replication connections
+     * matches a regular expression.
+     */
     boolean replicatesAs(String pattern) {
         return Stream.concat(
                         senders.stream()
@@ -138,7 +151,10 @@ record Sight(
                 .anyMatch(name -> name.matches(pattern));
     }
 
-    /** Whether a program whose name begins so has a session. */
+    /**
+     * Returns whether this server has a session whose {@code application_name} starts with the
+     * given prefix.
+     */
     boolean visitedBy(String application) {
         return visitors.stream().anyMatch(visitor -> visitor.application().startsWith(application));
     }

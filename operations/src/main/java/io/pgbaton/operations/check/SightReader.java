@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a {@link Sight} of PostgreSQL 14 or later; changes nothing. */
+/** Reads a {@link Sight} from a server that runs PostgreSQL 14 or later. Changes nothing. */
 final class SightReader {
 
     private static final int OLDEST = 14;
@@ -88,7 +88,10 @@ final class SightReader {
     private static final String DATABASES =
             "select datname from pg_database where datallowconn and not datistemplate order by 1";
 
-    /** The column {@code failover} came with version 17. */
+    /**
+     * Lists the usable logical slots. Reads the column {@code failover} through JSON, because it
+     * exists only from version 17.
+     */
     private static final String LOGICAL =
             """
             select slot_name as name, to_jsonb(s) ->> 'failover' = 'true' as failover from pg_replication_slots s
@@ -106,7 +109,10 @@ final class SightReader {
     }
 
     /**
-     * @throws NodeException also where the server is too old, or the role may not look
+     * Reads the state of the server in the given session.
+     *
+     * @throws NodeException if a query fails, the server is too old, or the role lacks the required
+     *     privileges
      */
     static Sight read(NodeAddress address, Session session) throws NodeException {
         return new SightReader(session).read(address);
@@ -157,7 +163,10 @@ final class SightReader {
                 fitness);
     }
 
-    /** If the session's own value hides the server's, the configuration files have it. */
+    /**
+     * Returns the server's {@code default_transaction_read_only}, or null if it is unknown. If the
+     * session overrides the setting, the value is taken from the configuration files.
+     */
     private static @Nullable Boolean readOnly(
             @Nullable String setting, boolean filesRead, NodeFitness fitness) {
         if (setting != null) {
@@ -179,7 +188,11 @@ final class SightReader {
                 column(SLOT_SETTINGS_OFF));
     }
 
-    /** Without these rights PostgreSQL shows empty columns, which would pass for no standbys. */
+    /**
+     * Returns the major version, after checking that it is supported and that the role may read
+     * settings and statistics. Without these privileges PostgreSQL returns null columns, which
+     * would look like a server without standbys.
+     */
     private int major() throws NodeException {
         Rows rights = ask(RIGHTS);
         int major = Integer.parseInt(text(rights, 0, "major"));
@@ -200,7 +213,10 @@ final class SightReader {
         return new NodeException(NodeException.Kind.SQL, null, why);
     }
 
-    /** Of its connection string, which may have a password, nothing else is kept. */
+    /**
+     * Reads a standby's replication connection. Keeps only the needed parameters of the connection
+     * string, which may contain a password.
+     */
     private Sight.@Nullable Receiver receiver(String clusterName) throws NodeException {
         Rows rows = ask(RECEIVER);
         if (rows.isEmpty() || text(rows, 0, "conninfo").isBlank()) {

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * All that was seen of the servers. Pure.
+ * All server snapshots and connection failures that the check has collected. Performs no I/O.
  *
- * @param all each server once, those first that were named
- * @param ids by where it was reached, which server that is
- * @param unreached by where no server could be queried, why not
- * @param rejected those of them where a server is running, and the login failed
+ * @param all one snapshot for each server, starting with the servers that the user specified
+ * @param ids the id of the server that responded at each address
+ * @param unreached the error for each address at which no server could be queried
+ * @param rejected the unreached addresses at which a server is running but the login failed
  */
 record Sights(
         List<Sight> all,
@@ -33,14 +33,17 @@ record Sights(
         return all.stream().filter(sight -> sight.id().equals(ids.get(address))).findFirst();
     }
 
-    /** Whether this server answered at some port of this host. */
+    /** Returns whether the server responded at any port of the given host. */
     boolean reachedAt(Sight server, String host) {
         return ids.entrySet().stream()
                 .anyMatch(
                         id -> id.getKey().host().equals(host) && id.getValue().equals(server.id()));
     }
 
-    /** Where a standby's upstream may be from here: what is local to a standby is on its host. */
+    /**
+     * Returns the addresses at which the check may find a standby's upstream. A socket or loopback
+     * address in the standby's settings refers to the standby's host.
+     */
     static List<NodeAddress> upstreams(Sight standby, Sight.Receiver receiver) {
         String host = receiver.host();
         String reached = standby.address().host();
@@ -57,7 +60,10 @@ record Sights(
         return hosts.distinct().map(one -> ConnectionString.at(one, receiver.port())).toList();
     }
 
-    /** Where a standby that streams may take connections: its upstream does not know the port. */
+    /**
+     * Returns the addresses at which a streaming standby may accept connections. The ports are
+     * guesses, because the upstream does not know the standby's port.
+     */
     static List<NodeAddress> guesses(Sight upstream, Sight.Sender sender) {
         String address = sender.address();
         String host =

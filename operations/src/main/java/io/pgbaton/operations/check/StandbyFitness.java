@@ -6,20 +6,26 @@ import io.pgbaton.operations.readiness.Readiness;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What keeps one standby from taking over at once, and what would be worse after it has. Pure. */
+/**
+ * Determines what prevents a standby from taking over immediately, and what would be worse after
+ * its promotion. Performs no I/O.
+ */
 final class StandbyFitness {
 
     private StandbyFitness() {}
 
     /**
-     * Why a standby cannot take over.
+     * The reason why a standby cannot take over.
      *
-     * @param what a few words
-     * @param cure null: the rules of readiness have told it
+     * @param what a short description
+     * @param cure the remedy; null if the readiness rules already report the problem
      */
     record Hindrance(String what, @Nullable String cure) {}
 
-    /** By the bounds within which pgbaton moves the write role of its own clusters. */
+    /**
+     * Returns why the standby cannot take over, if it cannot. Uses the same limits as pgbaton's own
+     * switchovers.
+     */
     static Optional<Hindrance> hindrance(Server standby, Readiness readiness) {
         Sight sight = standby.sight();
         Sight.Receiver receiver = sight.receiver();
@@ -63,7 +69,9 @@ final class StandbyFitness {
                 .map(_ -> new Hindrance("has a critical finding", null));
     }
 
-    /** Notes what would be worse once it is the primary, although clients could write. */
+    /**
+     * Records what would be worse once the standby is the primary, even though clients could write.
+     */
     static void afterwards(Server heir, Lineup lineup, Lead lead, Notes notes) {
         Sight primary = lineup.primaries().getFirst().sight();
         LogicalSlots.noteMissing(primary, heir, lead, notes);

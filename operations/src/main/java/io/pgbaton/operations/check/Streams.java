@@ -15,15 +15,16 @@ import java.util.function.Predicate;
 
 /**
  * Matches standbys with the rows of their upstreams' {@code pg_stat_replication}, by name, slot,
- * address and WAL position. A stream counts only if both of its ends report it. Pure.
+ * address and WAL position. A stream counts only if both of its ends report it. Performs no I/O.
  *
- * @param of by a standby's id, its stream; an arbitrary one of the possible if it is ambiguous
- * @param ambiguous by a standby's id, the streams that may be its own, if there are several
- * @param loose the streams that are left for standbys that could not be reached
+ * @param of each standby's stream, by server id; an arbitrary possible one if the match is
+ *     ambiguous
+ * @param ambiguous the possible streams of each standby that has several, by server id
+ * @param loose the unmatched streams, which belong to standbys that could not be reached
  */
 record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flow> loose) {
 
-    /** A stream, as its upstream has it. */
+    /** A replication stream, as reported by the upstream server. */
     record Flow(Sight upstream, Sight.Sender sender) {}
 
     static Streams among(Sights sights) {
@@ -46,7 +47,8 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
             of.put(next.get(), flow);
             open.values().forEach(others -> others.remove(flow));
         }
-        // What is left with one candidate shares it with another standby: one of them is cut off.
+        // // A standby that is left with one candidate stream shares it with another standby, so
+        // one of the two is disconnected.
         open.values().removeIf(candidates -> candidates.size() < 2);
         List<Flow> loose = new ArrayList<>(all);
         loose.removeAll(of.values());
@@ -63,7 +65,10 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
         return new Streams(of, open, loose);
     }
 
-    /** A standby with one candidate, which is not the only candidate of another standby too. */
+    /**
+     * Finds a standby that has exactly one candidate stream, which is not also the only candidate
+     * of another standby.
+     */
     private static Optional<String> settled(Map<String, List<Flow>> open) {
         return open.entrySet().stream()
                 .filter(entry -> entry.getValue().size() == 1)
@@ -103,7 +108,10 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
         return flows.stream().anyMatch(better) ? flows.stream().filter(better).toList() : flows;
     }
 
-    /** Whether the standby has a name or a slot of its own. */
+    /**
+     * Returns whether the standby uses a replication slot or a non-default {@code
+     * application_name}.
+     */
     private static boolean named(Sight standby, Sight.Receiver receiver) {
         return !receiver.slot().isEmpty()
                 || !List.of("walreceiver", standby.clusterName()).contains(receiver.name());

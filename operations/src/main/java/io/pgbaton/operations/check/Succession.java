@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** Judges whether promoting one of the fit standbys would restore writes. Pure. */
+/** Determines whether promoting one of the fit standbys would restore writes. Performs no I/O. */
 final class Succession {
 
     private final Lead lead;
@@ -16,6 +16,8 @@ final class Succession {
     private final Map<String, WriteBlocker> blockers = new LinkedHashMap<>();
 
     /**
+     * Evaluates each promotion candidate.
+     *
      * @param heirs the standbys that could be promoted
      */
     Succession(Lineup lineup, Lead lead, List<Server> heirs) {
@@ -27,7 +29,10 @@ final class Succession {
                                 .ifPresent(blocker -> blockers.put(heir.name(), blocker)));
     }
 
-    /** The heirs that are not known to leave the cluster without writes. */
+    /**
+     * Returns the promotion candidates, except those whose promotion is known not to restore
+     * writes.
+     */
     List<String> successors() {
         return Words.names(heirs).stream().filter(name -> !blocked().contains(name)).toList();
     }
@@ -62,8 +67,8 @@ final class Succession {
     }
 
     /**
-     * Whether writes would resume, as the end of a sentence that begins with the primary's failure.
-     * There must be an heir.
+     * Returns whether writes would resume, worded as the end of a sentence that begins with the
+     * primary's failure. Requires at least one promotion candidate.
      *
      * @param automatic whether the failover manager would promote a standby
      */

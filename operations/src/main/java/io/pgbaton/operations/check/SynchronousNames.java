@@ -7,11 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A value of {@code synchronous_standby_names} in any form that PostgreSQL takes (its manual,
- * "Primary Server"; syncrep_gram.y).
+ * A parsed value of {@code synchronous_standby_names}, in any syntax that PostgreSQL accepts
+ * (PostgreSQL manual, "Primary Server"; syncrep_gram.y).
  *
- * @param needed how many of them a commit waits for
- * @param names in lower case, which does not count; {@code *} stands for anybody
+ * @param needed the number of standbys that a commit waits for
+ * @param names the standby names in lower case, because matching ignores case; {@code *} matches
+ *     any standby
  */
 record SynchronousNames(int needed, List<String> names) {
 
@@ -43,7 +44,7 @@ record SynchronousNames(int needed, List<String> names) {
         return names.contains(ANYBODY) || names.contains(standby.toLowerCase(Locale.ROOT));
     }
 
-    /** Whom it names beside these. */
+    /** Returns the listed standby names that are not among the given ones. */
     List<String> beside(Collection<String> present) {
         return names.stream()
                 .filter(name -> !name.equals(ANYBODY))

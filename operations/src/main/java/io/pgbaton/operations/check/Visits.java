@@ -17,33 +17,36 @@ import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in where a connection string says, or at a server that was found, and asks in a transaction
- * that cannot write. That also keeps a pool from handing the questions to several servers.
+ * Connects to a specified or discovered server, and runs queries in a single read-only transaction.
+ * The transaction also keeps a connection pool from spreading the queries over several servers.
  */
 final class Visits {
 
-    /** Of each statement. */
+    /** The timeout for each statement. */
     static final Duration PATIENCE = Duration.ofSeconds(5);
 
     static final String APPLICATION_NAME = "pgbaton-check";
 
-    /** Whoever may make functions in a database must not have a superuser call them. */
+    /**
+     * Begins the transaction. Restricts {@code search_path}, so that a user who can create
+     * functions cannot make a superuser call them.
+     */
     private static final String BEGIN =
             """
             begin isolation level read committed read only; set local search_path = pg_catalog, pg_temp;
             set local standard_conforming_strings = on; set local statement_timeout = '4s'\
             """;
 
-    /** What is asked in one visit. */
+    /** The queries to run on one connection. */
     @FunctionalInterface
     interface Question<T> {
         T ask(Session session) throws NodeException;
     }
 
-    /** What came of it: one of both. */
+    /** The result of querying a server: either a value or a failure. */
     record Answer<T>(@Nullable T value, @Nullable NodeException failure) {
 
-        /** Why there is no value, without the server's name. */
+        /** Returns the failure's message without the server's name. */
         String cause() {
             if (failure == null) {
                 return "";
@@ -51,18 +54,21 @@ final class Visits {
             return String.valueOf(failure.getMessage()).replaceFirst("^.*? \\(.*?\\):? ", "");
         }
 
-        /** Whether a server is running there, and the login failed. */
+        /** Returns whether a server is running at the address but the login failed. */
         boolean rejected() {
             return failure != null && failure.kind() == NodeException.Kind.REJECTED;
         }
 
-        /** Whether the server requires a password, or another one. */
+        /** Returns whether the server requires a password, or rejected the given one. */
         boolean wantsPassword() {
             return failure != null && Login.INVALID_PASSWORD.equals(failure.sqlState());
         }
     }
 
-    /** The database does not exist, or pg_hba.conf or its privileges exclude the role. */
+    /**
+     * The SQLSTATEs that mean that the database does not exist, or that pg_hba.conf or the
+     * database's privileges exclude the role.
+     */
     private static final Set<String> DATABASE_REFUSED = Set.of("3D000", "28000", "42501", "55000");
 
     private final NodeDialer dialer;
@@ -73,7 +79,10 @@ final class Visits {
         this.login = login;
     }
 
-    /** In the given database; without one in {@code postgres}, or else in psql's default. */
+    /**
+     * Runs queries in the database that the user specified. Without one, tries {@code postgres} and
+     * then psql's default database.
+     */
     <T> Answer<T> at(NodeAddress server, Question<T> question) {
         Answer<T> answer = at(server, login.database(), question);
         NodeException failure = answer.failure();
@@ -100,7 +109,10 @@ final class Visits {
         }
     }
 
-    /** Asks so many at once, and returns the answers in their order. */
+    /**
+     * Applies a function to all elements, at most {@code atOnce} at a time, and returns the results
+     * in input order.
+     */
     static <K, T> Map<K, T> each(Collection<K> all, int atOnce, Function<K, T> ask) {
         List<K> asked = List.copyOf(all);
         List<T> answers = asked.stream().gather(Gatherers.mapConcurrent(atOnce, ask)).toList();

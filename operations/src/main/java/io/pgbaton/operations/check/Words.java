@@ -3,12 +3,12 @@ package io.pgbaton.operations.check;
 import java.util.Collection;
 import java.util.List;
 
-/** Lists and sizes in sentences. */
+/** Formats lists, counts and sizes for use in messages. */
 public final class Words {
 
     private Words() {}
 
-    /** {@code a, b or c}, by this last word. */
+    /** Joins names as in {@code a, b or c}, with the given conjunction before the last one. */
     static String list(Collection<String> names, String last) {
         List<String> all = List.copyOf(names);
         return all.size() < 2
@@ -28,7 +28,7 @@ public final class Words {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
-    /** In PostgreSQL's units. */
+    /** Formats a size in PostgreSQL's units: bytes, kB or MB. */
     public static String size(long bytes) {
         if (bytes < 10 << 10) {
             return count(bytes, "byte");

@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Why clients could not write to a standby after its promotion. Pure.
+ * The reason why clients could not write to a standby after its promotion. Performs no I/O.
  *
- * @param certain false: the outcome depends on something that the check cannot see
+ * @param certain false if the outcome depends on something that the check cannot see
  * @param cause a clause about the promoted standby
  */
 record WriteBlocker(boolean certain, String cause, String remedy) {
 
     /**
-     * Judges a standby that keeps its settings when it is promoted.
+     * Returns the blocker, if any, for a standby that keeps its settings when it is promoted.
      *
-     * @param follows whether another standby would be pointed at the new primary
+     * @param follows whether another standby would be repointed to the new primary
      */
     static Optional<WriteBlocker> ofOwnSettings(
             Server heir, Lineup lineup, Predicate<Server> follows) {
@@ -66,7 +66,8 @@ record WriteBlocker(boolean certain, String cause, String remedy) {
         if (sure >= names.needed()) {
             return Optional.empty();
         }
-        // Such as pg_receivewal: whether it reconnects to a new primary is in its own settings.
+        // // Whether a client such as pg_receivewal reconnects to a new primary depends on its own
+        // settings.
         long unsure =
                 listed.stream().filter(other -> other.behind() == null).count()
                         + lineup.primaries().getFirst().sight().senders().stream()

@@ -1,4 +1,7 @@
-/** What a failover of anybody's cluster would be like today, seen by a role that only reads. */
+/**
+ * Implements {@code pgbaton check}, which uses read-only queries to report what a failover of any
+ * cluster would do today.
+ */
 @NullMarked
 package io.pgbaton.operations.check;
 

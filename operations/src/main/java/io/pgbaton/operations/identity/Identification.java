@@ -31,8 +31,10 @@ public final class Identification {
     private final KnownServers known;
 
     /**
+     * Creates an identification that logs in as the given role.
+     *
      * @param role the control role or the monitor role
-     * @param timeout for each connection attempt and each statement
+     * @param timeout the timeout for each connection attempt and each statement
      * @param sleep waits for the given number of milliseconds
      */
     public Identification(
@@ -74,7 +76,10 @@ public final class Identification {
         }
     }
 
-    /** Decides what needs no other node; returns null if a proof is needed. */
+    /**
+     * Identifies or rejects the server without consulting other nodes. Returns null if a proof is
+     * needed.
+     */
     private @Nullable IdentityResult byAddress(ClusterSpec.Node node, ServerFacts facts) {
         String name = node.name();
         if (known.isRecorded(name, facts)) {
@@ -147,7 +152,10 @@ public final class Identification {
                 : "it is a standby that does not stream from the identified primary, or has not caught up with it";
     }
 
-    /** Every copy that is made after a start has that start's token, so a token counts once. */
+    /**
+     * Returns whether the server has the node's latest start token, and the recorded server has
+     * another one. A token counts only once, because every copy made after a start contains it.
+     */
     private boolean hasUnusedToken(String node, ServerFacts facts, @Nullable StartToken latest) {
         ServerInstance recorded = known.server(node);
         return latest != null
@@ -156,16 +164,17 @@ public final class Identification {
     }
 
     /**
-     * What identified nodes show about a candidate.
+     * The evidence that identified nodes provide about a server that is being identified (the
+     * candidate).
      *
-     * @param objection why the candidate cannot be the node; null if nothing shows that
+     * @param objection why the candidate cannot be the node; null if there is no such evidence
      * @param replicates whether the candidate replicates with an identified node
      */
     private record Witness(@Nullable String objection, boolean replicates) {
         static final Witness NONE = new Witness(null, false);
     }
 
-    /** Asks the identified primary about a candidate for another node. */
+    /** Queries the identified primary for evidence about a server that is declared as a standby. */
     private Witness primary(String node, Server candidate) throws NodeException {
         Replication own = candidate.replication();
         try (Server primary = identified(known.topology().primary())) {
@@ -180,7 +189,8 @@ public final class Identification {
                 return new Witness(
                         "another server is streaming from the primary as " + node, false);
             }
-            // I12: the replacement of a node must refuse the deciders of earlier epochs, too.
+            // // I12: a server that replaces a node must also refuse the deciders of earlier
+            // epochs.
             boolean promised =
                     !known.identities().nodes().containsKey(node)
                             || candidate.facts().promised().compareTo(known.topology().epoch())
@@ -189,7 +199,10 @@ public final class Identification {
         }
     }
 
-    /** Asks the identified standbys about a candidate for the primary. */
+    /**
+     * Queries the identified standbys for evidence about a server at the primary's declared
+     * address.
+     */
     private Witness standbys(Server candidate) throws NodeException {
         if (candidate.facts().standby()) {
             return Witness.NONE;

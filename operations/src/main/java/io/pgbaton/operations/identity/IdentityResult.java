@@ -6,14 +6,15 @@ import io.pgbaton.connect.node.NodeException;
 /** The result of identifying the server at a node's declared address. */
 public sealed interface IdentityResult {
 
-    /** The server is the node. */
+    /** The server was identified as the node. */
     record Identified(ServerFacts facts, Proof proof) implements IdentityResult {}
 
     /**
-     * A server answers, and is not proved to be the node.
+     * A server responded, but could not be identified as the node.
      *
      * @param why a clause whose subject is that server
-     * @param overridable whether proof is merely missing; false if there is proof of the opposite
+     * @param overridable true if proof is merely missing; false if the server is proven not to be
+     *     the node
      */
     record Rejected(ServerFacts facts, String why, boolean overridable) implements IdentityResult {}
 

@@ -7,7 +7,7 @@ import io.pgbaton.connect.node.NodeException;
 /** An open, read-only session to a server that may or may not be identified. */
 interface Server extends AutoCloseable {
 
-    /** Opens such sessions. */
+    /** Opens a read-only session to the server at an address. */
     @FunctionalInterface
     interface Connector {
         Server open(NodeAddress address) throws NodeException;

@@ -4,19 +4,19 @@ import io.pgbaton.connect.node.NodeException;
 import java.util.regex.Pattern;
 
 /**
- * One try of a writer to commit a row.
+ * One attempt by a writer to commit a row.
  *
- * @param number that of its row, which no other try of this writer has
- * @param endedNanos by the monotonic clock
- * @param timeline that it was acknowledged on; else 0
- * @param error what the client was told; empty where it was acknowledged
+ * @param number the row's number, unique among this writer's attempts
+ * @param endedNanos when the attempt ended, on the monotonic clock
+ * @param timeline the timeline on which the commit was acknowledged; 0 if it was not
+ * @param error the error that the client received; empty if the commit was acknowledged
  */
 record Attempt(int number, long endedNanos, Outcome outcome, int timeline, String error) {
 
     /**
-     * Errors that say nothing of the commit: those of a connection, which pools send too, an ended
-     * session, "statement completion unknown", and internal ones, which is what pgpool-II calls its
-     * own (PostgreSQL, "Error Codes").
+     * Matches the SQLSTATEs that leave a commit's outcome unknown: connection errors, which pools
+     * also send, terminated sessions, "statement completion unknown", and internal errors, which
+     * pgpool-II uses for its own errors (PostgreSQL manual, "Error Codes").
      */
     private static final Pattern SAYS_NOTHING = Pattern.compile("(08|57P|58|XX|F0).*|40003");
 
@@ -24,12 +24,12 @@ record Attempt(int number, long endedNanos, Outcome outcome, int timeline, Strin
         ACKNOWLEDGED,
         /** The statement failed, and was not committed. */
         FAILED,
-        /** The statement failed, and may have been committed all the same. */
+        /** The statement failed, but may have been committed anyway. */
         UNKNOWN,
-        /** There was no session to send it on. */
+        /** The writer could not connect, so no statement was sent. */
         NO_LOGIN;
 
-        /** Of a statement that was sent. */
+        /** Classifies the failure of a statement that was sent to the server. */
         static Outcome of(NodeException failure) {
             String state = failure.sqlState();
             return failure.kind() == NodeException.Kind.SQL

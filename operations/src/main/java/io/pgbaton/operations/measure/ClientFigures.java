@@ -4,21 +4,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the writers saw; also JSON. A gap is the time between two acknowledged commits of one
- * writer, rounded up. What is not known is null, never 0.
+ * The statistics that the test writers observed during a switchover, also used as JSON output. A
+ * gap is the time between two acknowledged commits of one writer, rounded up. An unknown value is
+ * null, never 0.
  *
- * @param acknowledged commits, from the first to the last
- * @param onNewPrimary those of them that the new primary has acknowledged; null: none is proven
- * @param gapMillis the longest gap that ended after the order; null: a writer's has not ended
- * @param gapAtLeastMillis how long that one had lasted when the measurement ended; else null
- * @param usualGapMillis the median of the gaps before the order
- * @param longestGapBeforeMillis the longest of those
- * @param failed statements that were not acknowledged
- * @param unknown those of the failed ones whose client could not tell whether they were committed
- * @param failedButCommitted those of the failed ones whose rows are there; null: not read back
- * @param failedLogins tries to connect again that failed
- * @param lost acknowledged commits whose rows are not there; null: not read back
- * @param errors of statements, then of logins; the most frequent first
+ * @param acknowledged the total number of acknowledged commits
+ * @param onNewPrimary how many of them the new primary acknowledged; null if no new primary is
+ *     confirmed
+ * @param gapMillis the longest gap that ended after the switchover was requested; null if a
+ *     writer's gap has not ended
+ * @param gapAtLeastMillis how long the unfinished gap had lasted when the measurement ended; null
+ *     if there is none
+ * @param usualGapMillis the median gap before the request
+ * @param longestGapBeforeMillis the longest gap before the request
+ * @param failed the number of statements that were not acknowledged
+ * @param unknown the number of failed statements whose outcome the client could not determine
+ * @param failedButCommitted the number of failed statements whose rows exist; null if the rows were
+ *     not read back
+ * @param failedLogins the number of failed attempts to reconnect
+ * @param lost the number of acknowledged commits whose rows are missing; null if the rows were not
+ *     read back
+ * @param errors the statement errors followed by the login errors, most frequent first
  */
 public record ClientFigures(
         int writers,
@@ -36,9 +42,9 @@ public record ClientFigures(
         List<Told> errors) {
 
     /**
-     * One error, and how often writers were told it.
+     * An error message, and how often the writers received it.
      *
-     * @param login whether a login failed with it, and no statement
+     * @param login true for a failed login, false for a failed statement
      */
     public record Told(String message, boolean login, int count) {}
 }

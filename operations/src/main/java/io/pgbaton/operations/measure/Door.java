@@ -11,24 +11,30 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where clients connect: a pool, a load balancer, or the nodes themselves. Its hosts are tried in
- * order, and {@code target_session_attrs} chooses among them, as in libpq. Thread-safe.
+ * The endpoint to which clients connect: a pool, a load balancer, or the nodes themselves. As in
+ * libpq, its hosts are tried in order, and {@code target_session_attrs} selects among them.
+ * Thread-safe.
  */
 public final class Door {
 
     private static final String APPLICATION = "pgbaton-measure";
 
-    /** Without the comment pgpool-II may have a standby answer. */
+    /**
+     * The prefix of the queries that test a server's role. Without the SQL comment, pgpool-II may
+     * send them to a standby.
+     */
     private static final String ASK = "/*NO LOAD BALANCE*/ select ";
 
     private final TypedLogin login;
 
-    /** True where a server is the wanted one; null: any is. */
+    /** A query that returns true on an acceptable server; null if any server is acceptable. */
     private final @Nullable String wanted;
 
     /**
-     * @throws IllegalArgumentException if it names no host, or asks for a server that takes no
-     *     writes
+     * Creates an endpoint from a connection string.
+     *
+     * @throws IllegalArgumentException if the string names no host, or {@code target_session_attrs}
+     *     could select a read-only server
      */
     public Door(TypedLogin login) {
         if (login.string().value("host").or(() -> login.string().value("hostaddr")).isEmpty()) {
@@ -49,14 +55,15 @@ public final class Door {
     }
 
     /**
-     * A session on the first host that gives one.
+     * Opens a session on the first host that accepts the login and matches {@code
+     * target_session_attrs}.
      *
-     * @throws NodeException with what each host said
+     * @throws NodeException with each host's error, if there is no such host
      */
     Session open(NodeDialer dialer) throws NodeException {
         List<String> said = new ArrayList<>();
         for (NodeAddress named : login.string().servers()) {
-            // Messages have name and address, which would be the same.
+            // // Use a generic name: messages show both name and address, which would be the same.
             NodeAddress server = new NodeAddress("server", named.host(), named.port());
             try {
                 Session session =
@@ -84,7 +91,7 @@ public final class Door {
         }
     }
 
-    /** {@code user@hosts/database}, and nothing secret. */
+    /** Returns {@code user@hosts/database}, without any secrets. */
     @Override
     public String toString() {
         return login.user() + "@" + login.string() + "/" + login.database();

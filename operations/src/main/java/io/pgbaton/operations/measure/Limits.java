@@ -5,14 +5,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients may see of a switchover; also JSON. No write may ever be lost.
+ * The acceptable impact of a switchover on clients, also used as JSON output. A lost write is never
+ * acceptable.
  *
- * @param maxGapMillis null: any gap will do, if it ends
- * @param maxFailed statements
+ * @param maxGapMillis the longest acceptable gap between commits; null to accept any gap that ends
+ * @param maxFailed the acceptable number of failed statements
  */
 public record Limits(@Nullable Long maxGapMillis, int maxFailed) {
 
-    /** Each limit that is exceeded, or not known to be kept; the worst first. */
+    /**
+     * Returns a message for each limit that was exceeded or could not be verified, most severe
+     * first.
+     */
     List<String> notKept(ClientFigures seen) {
         List<String> found = new ArrayList<>();
         Integer lost = seen.lost();

@@ -5,15 +5,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a measurement ended; also the JSON of {@code switchover --measure}.
+ * The result of a measured switchover. Also the JSON output of {@code switchover --measure}.
  *
- * @param passed whether the role has moved, all was measured, and all limits were kept
- * @param problems why not, a line each; empty exactly where it has passed
- * @param through the door, without its password
- * @param switchover the request as it was seen last; null: nothing was ordered
- * @param clients null: no switchover began, or it was not followed to its end
- * @param synchronousCommit what the writers' role has; null: nothing was written
- * @param tableLeft the table, where it could not be dropped
+ * @param passed whether the switchover completed, everything was measured, and no limit was
+ *     exceeded
+ * @param problems one line for each reason for failure; empty if and only if the measurement passed
+ * @param through the client endpoint, without its password
+ * @param switchover the last seen state of the request; null if no switchover was requested
+ * @param clients the writers' statistics; null if no switchover began or it was not followed to its
+ *     end
+ * @param synchronousCommit the {@code synchronous_commit} of the writers' role; null if nothing was
+ *     written
+ * @param tableLeft the name of the scratch table, if it could not be dropped
  */
 public record MeasuredSwitchover(
         boolean passed,
@@ -25,7 +28,7 @@ public record MeasuredSwitchover(
         @Nullable String synchronousCommit,
         @Nullable String tableLeft) {
 
-    /** What a server said, as one line. */
+    /** Collapses a server's message into a single line. */
     static String line(String said) {
         return said.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
     }

@@ -25,26 +25,30 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One planned switchover while writers commit through the clients' door (docs/pools.md). Nothing is
- * ordered before the door is proven to lead to the primary, and what cannot be proven afterwards is
- * a problem. For one run on one thread; only {@link #interrupt} is for others.
+ * Measures one planned switchover while test writers commit through the clients' endpoint
+ * (docs/pools.md). The switchover is requested only after the endpoint is proven to route to the
+ * primary. Anything that cannot be verified afterwards is reported as a problem. An instance is
+ * used for one run on one thread; only {@link #interrupt} may be called from other threads.
  */
 public final class Measurement {
 
     private static final int WRITERS = 4;
     private static final Duration LOOK = Duration.ofMillis(50);
 
-    /** The cluster, and who tells of it. */
+    /** The cluster to measure, and the sources of its state. */
     public record Cluster(
             String name, Store store, StatusReader.Monitors monitors, InstantSource clock) {}
 
-    /** Is told how far it is, on the thread that runs it. */
+    /** Receives progress updates, on the thread that runs the measurement. */
     public interface Listener {
 
-        /** All writers commit to this table on this primary, and the order comes next. */
+        /**
+         * Called once all writers are committing to the table on the primary, just before the
+         * switchover is requested.
+         */
         void writing(String table, String primary);
 
-        /** At each look after the switchover began, and at its end. */
+        /** Called at each poll after the switchover has begun, and when it ends. */
         void progress(SwitchoverRequest request, Optional<Journal> journal);
     }
 
@@ -57,14 +61,14 @@ public final class Measurement {
     private final List<Writer> writers = new ArrayList<>();
     private volatile boolean interrupted;
 
-    /** From when it may be there until it is dropped. */
+    /** The scratch table, from the moment it may exist until it is dropped. */
     private @Nullable ScratchTable standing;
 
     private @Nullable String synchronousCommit;
     private @Nullable SwitchoverRequest request;
     private @Nullable ClientFigures clients;
 
-    /** Whether an order was sent to the store, whatever came of it. */
+    /** Whether a switchover request was sent to etcd, regardless of the outcome. */
     private boolean sent;
 
     public Measurement(Cluster cluster, Door door, NodeDialer dialer, Limits limits) {
@@ -79,16 +83,20 @@ public final class Measurement {
         this.pace = pace;
     }
 
-    /** Has {@link #run} drop its table and return soon. A switchover that was ordered goes on. */
+    /**
+     * Makes {@link #run} drop its table and return soon. A switchover that was already requested
+     * continues.
+     */
     public void interrupt() {
         interrupted = true;
     }
 
     /**
-     * Does it all.
+     * Starts the writers, requests the switchover, evaluates the result and drops the scratch
+     * table.
      *
-     * @param to who is to be primary; null: the best of those that could be
-     * @param drain how to treat running transactions; null: as the coordinator does by default
+     * @param to the node to promote; null for the best candidate
+     * @param drain how to treat running transactions; null for the coordinator's default
      */
     public MeasuredSwitchover run(
             String author,
@@ -102,7 +110,7 @@ public final class Measurement {
         } catch (StoreUnavailable e) {
             problems.add("etcd: " + e.getMessage() + whatOfTheOrder(true));
         } catch (RuntimeException e) {
-            // The table has to be named all the same.
+            // // Still return a result, so that it can name a table that was left behind.
             problems.add("unexpected: " + e + whatOfTheOrder(true));
         } finally {
             stopWriters();
@@ -188,7 +196,10 @@ public final class Measurement {
                 .map(what -> "the switchover " + what + ": " + end.reason() + objections(end));
     }
 
-    /** A pipeline may show the last line alone. */
+    /**
+     * Formats the failed pre-flight checks for the error message, because a CI pipeline may show
+     * only the last line of output.
+     */
     private static String objections(SwitchoverRequest end) {
         SwitchoverReport report = end.report();
         return report == null || report.objections().isEmpty()
@@ -198,7 +209,10 @@ public final class Measurement {
                         .collect(Collectors.joining(", ", " (", ")"));
     }
 
-    /** A gap that the limit allows is waited for. */
+    /**
+     * Returns how long to wait for the writers to recover, which covers at least the gap that the
+     * limit allows.
+     */
     private Duration comeback() {
         long allowed = Objects.requireNonNullElse(limits.maxGapMillis(), 0L);
         return pace.after().plusMillis(Math.max(allowed, pace.comeback().toMillis()));
@@ -208,7 +222,10 @@ public final class Measurement {
         return new WatchedPrimary(cluster.store(), cluster.name(), cluster.monitors());
     }
 
-    /** Nothing is made in a database of another system. */
+    /**
+     * Creates the scratch table, but only if the endpoint routes to a server with the cluster's
+     * system identifier.
+     */
     private ScratchTable create(WatchedPrimary primary) {
         WalPlace seen = seen(primary);
         String doing = "log in";
@@ -234,8 +251,9 @@ public final class Measurement {
     }
 
     /**
-     * Writes and reads in a new session. It was the primary's if it wrote between two places at
-     * which the monitors see the primary, one before and one after.
+     * Writes and reads the table in a new session, and verifies that the session was on the
+     * primary. The write's WAL position must lie between the primary's positions that the
+     * health-monitors report before and after it.
      */
     private ScratchTable.Found provenLook(ScratchTable table, WatchedPrimary primary) {
         WalPlace before = seen(primary);
@@ -309,7 +327,7 @@ public final class Measurement {
     private void judge(
             ScratchTable table, SwitchoverRequest end, WalPlace first, Writes.Moments moments) {
         Writes writes = writes();
-        // What was seen stands, also where the rows cannot be read back.
+        // // Keep the observed statistics even if the rows cannot be read back.
         clients = writes.figures(moments, null, null);
         List<String> unproven = new ArrayList<>();
         try {
@@ -337,7 +355,10 @@ public final class Measurement {
         }
     }
 
-    /** A door may need some tries to give a new session the new primary. */
+    /**
+     * Reads the rows back with retries, because the endpoint may need a moment to route new
+     * sessions to the new primary.
+     */
     private ScratchTable.Found readBack(ScratchTable table, WatchedPrimary primary) {
         long began = System.nanoTime();
         while (true) {
@@ -368,7 +389,10 @@ public final class Measurement {
         }
     }
 
-    /** Also after an interrupt, when the role may be moving. */
+    /**
+     * Drops the scratch table with retries. Also runs after an interrupt, when the switchover may
+     * still be in progress.
+     */
     private void drop() {
         ScratchTable table = standing;
         long began = System.nanoTime();
@@ -388,7 +412,7 @@ public final class Measurement {
         }
     }
 
-    /** Whether it came true in time. */
+    /** Polls the condition, and returns whether it became true before the timeout. */
     private boolean await(Duration patience, BooleanSupplier condition) {
         long began = System.nanoTime();
         while (!condition.getAsBoolean()) {
@@ -404,7 +428,10 @@ public final class Measurement {
         return Duration.ofNanos(System.nanoTime() - beganNanos).compareTo(patience) > 0;
     }
 
-    /** Where an interrupt takes effect: never within a statement, which might run on. */
+    /**
+     * Sleeps, then aborts the measurement if it was interrupted. An interrupt takes effect only
+     * here, never during a statement, which might keep running on the server.
+     */
     private void sleep(Duration span) {
         pause(span);
         if (interrupted) {

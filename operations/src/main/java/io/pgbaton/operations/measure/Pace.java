@@ -3,16 +3,16 @@ package io.pgbaton.operations.measure;
 import java.time.Duration;
 
 /**
- * How fast a measurement goes, and how long it waits.
+ * The intervals and timeouts of a switchover measurement.
  *
- * @param pause of a writer between two statements
- * @param retry after a login that failed, and between two looks at the health-monitors
+ * @param pause a writer's pause between two statements
+ * @param retry the delay after a failed login, and between two polls of the health-monitors
  * @param start how long the writers may take to begin committing
- * @param before how long each writer commits before anything is ordered
- * @param after how long each commits without an error after the switchover has ended: a load
- *     balancer may end sessions late
- * @param comeback how long after that end the writers may take to commit again
- * @param patience for all else
+ * @param before how long each writer commits before the switchover is requested
+ * @param after how long each writer must commit without an error after the switchover, because a
+ *     load balancer may close sessions late
+ * @param comeback how long after the switchover the writers may take to commit again
+ * @param patience the timeout for everything else
  */
 record Pace(
         Duration pause,

@@ -11,44 +11,48 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The table that one measurement writes, and all its statements. None needs more of a session than
- * itself, or sets anything, so they pass a pool in any mode. Whatever has to come from the primary
- * is returned by an {@code INSERT}: no load balancer sends that to a standby.
+ * The table that one measurement writes to, with all statements that use it. No statement depends
+ * on or changes session state, so they work through a pool in any pooling mode. Values that must
+ * come from the primary are returned by an {@code INSERT}, which no load balancer sends to a
+ * standby.
  *
- * @param name with its schema, as SQL wants it
+ * @param name the schema-qualified name, quoted for SQL
  */
 record ScratchTable(String name) {
 
-    /** For all statements but those of the writers. */
+    /** The timeout for all statements except the writers' inserts. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** Unlike the control file it has the new timeline as soon as a standby is promoted. */
+    /**
+     * An SQL expression for the current WAL file name. Unlike the control file, it shows the new
+     * timeline as soon as a standby is promoted.
+     */
     private static final String WAL_FILE = "pg_walfile_name(pg_current_wal_lsn())";
 
     private static final String SYSTEM =
             "(select system_identifier::text from pg_control_system())";
 
-    /** Since this version a publication can have all tables of a schema. */
+    /** The first server version in which a publication can include all tables of a schema. */
     private static final int SCHEMAS_PUBLISHED = 150_000;
 
     /**
-     * What a write found.
+     * The result of {@link #look}: the position of its write, and the table's contents.
      *
-     * @param place where it was written
-     * @param rows those of the writers, each as {@link #row} names it
+     * @param place the WAL position of the write
+     * @param rows the writers' rows, each in the format of {@link #row}
      */
     record Found(WalPlace place, String synchronousCommit, Set<String> rows) {}
 
-    /** The system identifier behind a session; nothing is changed there. */
+    /** Returns the system identifier of the session's server. Changes nothing. */
     static String system(Session session) throws NodeException {
         return String.valueOf(session.query("select " + SYSTEM, TIMEOUT).single());
     }
 
     /**
-     * A name that no table has, in the role's first schema; nothing is made yet.
+     * Chooses a unique table name in the role's current schema, without creating the table.
      *
-     * @throws Unproven where there is no such schema, or where rows would be sent to subscribers,
-     *     which stop at a table that they lack
+     * @throws Unproven if there is no such schema, or if a publication would include the table,
+     *     because subscribers stop at a table that they lack
      */
     static ScratchTable named(Session session) throws NodeException {
         Rows where =
@@ -88,10 +92,10 @@ record ScratchTable(String name) {
     }
 
     /**
-     * Commits one row.
+     * Inserts and commits one row.
      *
-     * @param writer from 1
-     * @return the timeline that it was written on
+     * @param writer the writer's id, starting at 1
+     * @return the timeline on which the row was written
      */
     int write(Session session, int writer, int number, Duration timeout) throws NodeException {
         String sql =
@@ -100,7 +104,9 @@ record ScratchTable(String name) {
         return timeline(session.query(sql, timeout));
     }
 
-    /** Commits a row of no writer, and reads in the same statement. */
+    /**
+     * Commits a row that belongs to no writer, and reads the writers' rows in the same statement.
+     */
     Found look(Session session) throws NodeException {
         Rows found =
                 session.query(

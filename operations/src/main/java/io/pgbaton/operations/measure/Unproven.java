@@ -1,6 +1,9 @@
 package io.pgbaton.operations.measure;
 
-/** Why something could not be measured or proven: what, where, and what to do. */
+/**
+ * Thrown when a measurement cannot be made or verified. The message says what failed, where, and
+ * what to do.
+ */
 final class Unproven extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

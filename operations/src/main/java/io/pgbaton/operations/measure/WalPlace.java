@@ -4,15 +4,16 @@ import io.pgbaton.cluster.domain.Lsn;
 import java.util.Optional;
 
 /**
- * Where a primary writes. A copy of a cluster, such as one restored for tests, has the same system
- * identifier and may have the same timeline: only the position tells it apart.
+ * The WAL position at which a primary writes. A copy of a cluster, such as one restored for tests,
+ * has the same system identifier and may have the same timeline, so only the LSN distinguishes it.
  *
  * @param system the system identifier
  */
 record WalPlace(String system, int timeline, Lsn lsn) {
 
     /**
-     * Why this is not the server that was seen at another place before; empty where it may be.
+     * Returns why this position cannot belong to the server that was seen at the earlier position,
+     * or empty if it can.
      *
      * @param node that server's name
      */
@@ -37,7 +38,10 @@ record WalPlace(String system, int timeline, Lsn lsn) {
                 .formatted(system, node, primary.system);
     }
 
-    /** Whether whoever is here has come by that place. */
+    /**
+     * Returns whether this position is at or past the given one, in the same cluster and on the
+     * same timeline.
+     */
     boolean passed(WalPlace place) {
         return system.equals(place.system) && timeline == place.timeline && lsn.atLeast(place.lsn);
     }

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The primary of record as the health-monitors see it. They know who it is without the door, and
- * asking them takes no password of the cluster's roles.
+ * The topology's primary, as observed by the health-monitors. The monitors reach the primary
+ * independently of the clients' endpoint, and querying them requires no database password.
  */
 final class WatchedPrimary {
 
@@ -49,7 +49,9 @@ final class WatchedPrimary {
         return node;
     }
 
-    /** The furthest place that any monitor has seen it write at. */
+    /**
+     * Returns the highest WAL write position that any health-monitor has observed on the primary.
+     */
     Optional<WalPlace> place() {
         troubles.clear();
         List<WalPlace> seen = new ArrayList<>();
@@ -77,7 +79,7 @@ final class WatchedPrimary {
                         state.systemIdentifier(), state.timeline(), Lsn.parse(state.writeLsn())));
     }
 
-    /** What to say where {@link #place} stays empty. */
+    /** Returns the error message to use if {@link #place} keeps returning empty. */
     String unseen() {
         return "no health-monitor tells where the primary %s writes%s, so nothing proves where the door leads; see: pgbaton status"
                 .formatted(

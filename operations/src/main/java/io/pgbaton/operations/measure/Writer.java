@@ -10,12 +10,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client on a thread of its own: commits one row after the other, and after any error logs in
- * anew. It never repeats a row.
+ * A test client that commits one row after another on its own thread, and reconnects after any
+ * error. It never retries a row.
  */
 final class Writer {
 
-    /** Longer than a pool lets clients wait, and than a switchover is followed. */
+    /**
+     * The statement timeout. Exceeds both a pool's client wait time and the time for which a
+     * switchover is awaited.
+     */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final int id;
@@ -27,11 +30,13 @@ final class Writer {
     private final Thread thread;
     private volatile boolean stopped;
 
-    /** Its thread's alone. */
+    /** The open session, used only by the writer's thread. */
     private @Nullable Session session;
 
     /**
-     * @param id from 1
+     * Creates a writer without starting it.
+     *
+     * @param id the writer's number, starting at 1
      */
     Writer(int id, Door door, NodeDialer dialer, ScratchTable table, Pace pace) {
         this.id = id;
@@ -46,20 +51,20 @@ final class Writer {
         thread.start();
     }
 
-    /** Those that have ended, in order. */
+    /** Returns the completed attempts, in order. */
     synchronized List<Attempt> attempts() {
         return List.copyOf(attempts);
     }
 
-    /** It begins no other try. */
+    /** Prevents the writer from starting another attempt. */
     void stop() {
         stopped = true;
     }
 
     /**
-     * Waits for its last try, which fails where it has no answer by then.
+     * Waits for the writer's last attempt, which fails if it has no response by the deadline.
      *
-     * @param deadlineNanos by the monotonic clock
+     * @param deadlineNanos the deadline, on the monotonic clock
      */
     void awaitEnd(long deadlineNanos) throws InterruptedException {
         if (!thread.join(Duration.ofNanos(deadlineNanos - System.nanoTime()))) {
@@ -95,7 +100,8 @@ final class Writer {
                 session = open;
             }
             if (!open.isOpen()) {
-                // An application learns of it by its next statement, which fails.
+                // // An application would notice the closed connection when its next statement
+                // fails.
                 return failed(number, Outcome.FAILED, "the other side had closed the connection");
             }
             int timeline = table.write(open, id, number, TIMEOUT);

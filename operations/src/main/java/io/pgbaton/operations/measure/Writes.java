@@ -15,20 +15,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all writers have tried, and what follows from it, without I/O. Times are nanoseconds of the
- * monotonic clock.
+ * The attempts of all writers, and the statistics derived from them. Performs no I/O. Times are
+ * nanoseconds of the monotonic clock.
  *
- * @param byWriter the tries of writer 1, 2, ..., each in order
+ * @param byWriter the attempts of writer 1, 2, ..., each list in order
  */
 record Writes(List<List<Attempt>> byWriter) {
 
     private static final long MILLI = 1_000_000;
 
     /**
-     * When what happened.
+     * The key times of a measurement.
      *
-     * @param ordered right before the switchover was asked for
-     * @param ended right after its end was known
+     * @param ordered just before the switchover was requested
+     * @param ended just after the switchover was known to have ended
      * @param stopped when the last writer had stopped
      */
     record Moments(long ordered, long ended, long stopped) {}
@@ -39,10 +39,11 @@ record Writes(List<List<Attempt>> byWriter) {
     }
 
     /**
-     * Whether each writer has been committing for so long, without an error.
+     * Returns whether every writer has been committing without an error for at least the given
+     * span.
      *
-     * @param since what ended before does not count
-     * @param timeline nor what was written on a lower one
+     * @param since attempts that ended before this time do not count
+     * @param timeline commits on a lower timeline do not count
      */
     boolean steady(long since, int timeline, Duration span) {
         return byWriter.stream()
@@ -64,7 +65,10 @@ record Writes(List<List<Attempt>> byWriter) {
                 && attempt.timeline() >= timeline;
     }
 
-    /** How many writers had their last try acknowledged, but on another timeline than this. */
+    /**
+     * Returns the number of writers whose last attempt was acknowledged on a timeline other than
+     * the given one.
+     */
     long elsewhere(int timeline) {
         return byWriter.stream()
                 .map(List::getLast)
@@ -73,10 +77,11 @@ record Writes(List<List<Attempt>> byWriter) {
     }
 
     /**
-     * The figures, of writers that were {@link #steady} before the order.
+     * Computes the statistics. The writers must have been {@link #steady} before the switchover was
+     * requested.
      *
-     * @param newTimeline that of the new primary; null: none is proven
-     * @param rows what the primary has afterwards; null: it could not be read
+     * @param newTimeline the new primary's timeline; null if no new primary is confirmed
+     * @param rows the rows on the primary afterwards; null if they could not be read
      */
     ClientFigures figures(Moments at, @Nullable Integer newTimeline, @Nullable Set<String> rows) {
         List<Long> before = new ArrayList<>();

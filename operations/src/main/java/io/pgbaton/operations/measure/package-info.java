@@ -1,4 +1,7 @@
-/** What clients see of a planned switchover, measured by writing through their door. */
+/**
+ * Measures the impact of a planned switchover on clients, by writing through the endpoint that they
+ * use.
+ */
 @NullMarked
 package io.pgbaton.operations.measure;
 

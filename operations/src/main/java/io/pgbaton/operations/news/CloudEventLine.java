@@ -7,7 +7,9 @@ import io.pgbaton.events.Envelope;
 import io.pgbaton.events.EventCodec;
 import io.pgbaton.events.EventType;
 
-/** An event in CloudEvents' structured JSON form (JSON Event Format 1.0.2), in one line. */
+/**
+ * Formats an event as one line in CloudEvents' structured JSON format (JSON Event Format 1.0.2).
+ */
 public final class CloudEventLine {
 
     private CloudEventLine() {}

@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** An event in one line for a person: when, cluster, type, subject, what happened. */
+/** Formats an event as one human-readable line: time, cluster, type, subject and description. */
 public final class EventLine {
 
     private static final DateTimeFormatter MILLIS =
@@ -41,7 +41,7 @@ public final class EventLine {
 
     private EventLine() {}
 
-    /** All of it, the time in UTC. */
+    /** Returns the complete line for an event, with the time in UTC. */
     public static String of(Envelope envelope) {
         Event event = envelope.data();
         String type = EventType.of(event).type().substring("io.pgbaton.".length());
@@ -56,7 +56,7 @@ public final class EventLine {
         return line.replaceAll("\\s*\\R\\s*", " ");
     }
 
-    /** What happened alone. */
+    /** Returns only the description of an event, without its time, cluster, type and subject. */
     public static String what(Event event) {
         return switch (event) {
             case NodeObserved e ->

@@ -21,7 +21,10 @@ public final class RepeatedReports {
     /** The last event of each pool that was not a repetition. */
     private final Map<List<String>, Envelope> last = new HashMap<>();
 
-    /** Whether the event is to be shown, that is, repeats none of those passed before. */
+    /**
+     * Returns whether the event should be shown, that is, whether it repeats no event that was
+     * passed before.
+     */
     public boolean isNew(Envelope envelope) {
         Event event = envelope.data();
         if (EventType.of(event).topic() != Topic.POOLS) {

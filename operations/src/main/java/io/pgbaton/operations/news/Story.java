@@ -27,14 +27,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An event in a sentence for somebody who does not know its fields; {@link EventLine} has all of
- * them.
+ * Summarizes an event in one plain sentence, for readers who do not know its fields. {@link
+ * EventLine} shows all fields.
  */
 public final class Story {
 
     private Story() {}
 
-    /** What happened; empty where it is a step of something that is told as a whole. */
+    /**
+     * Returns the sentence for an event. Returns empty for observations and for the individual
+     * steps of a recovery, which is reported as a whole.
+     */
     public static Optional<String> of(Event event) {
         return switch (event) {
             case NodeObserved e -> Optional.empty();
@@ -100,7 +103,10 @@ public final class Story {
                                         .formatted(lost.transactions()));
     }
 
-    /** A clause as a sentence; a name that it begins with is written as people wrote it. */
+    /**
+     * Turns a clause into a sentence by capitalizing it and adding a period. A clause that starts
+     * with the given name is not capitalized.
+     */
     public static String sentence(String clause, String name) {
         String begun =
                 clause.isEmpty() || clause.startsWith(name)

@@ -1,14 +1,14 @@
 package io.pgbaton.operations.news;
 
-/** What a verdict says of a primary, for people. */
+/** Describes a verdict about a primary in plain words. */
 public final class VerdictText {
 
     private VerdictText() {}
 
     /**
-     * One clause, which may begin a sentence.
+     * Returns a clause that describes the verdict and can begin a sentence.
      *
-     * @param verdict its name in events and in the documentation
+     * @param verdict the verdict's name, as used in events and in the documentation
      */
     public static String of(String primary, String verdict) {
         return switch (verdict) {

@@ -1,4 +1,4 @@
-/** How events are written out: a line for a person, CloudEvents' JSON for a program. */
+/** Formats events as human-readable text or as CloudEvents JSON. */
 @NullMarked
 package io.pgbaton.operations.news;
 

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-/** Asks a cluster's scheduler for backups, or drills. */
+/** Requests backups or restore drills from a cluster's backup-scheduler. */
 public final class BackupRuns {
 
     private static final Duration UNTIL_BEGUN = Duration.ofSeconds(20);
@@ -24,7 +24,9 @@ public final class BackupRuns {
     private final OrderClient<BackupRun> orders;
 
     /**
-     * @param clock stamps what is asked for
+     * Creates a client for one kind of run in one cluster.
+     *
+     * @param clock the source of the requests' timestamps
      */
     public BackupRuns(Store store, String cluster, RunKind kind, InstantSource clock) {
         this.orders =
@@ -59,21 +61,21 @@ public final class BackupRuns {
     }
 
     /**
-     * Asks for one, and does not wait for it.
+     * Requests a run without waiting for it.
      *
-     * @throws BackupTrouble where the cluster file declares no backups
-     * @throws OrderTrouble when another one is under way
+     * @throws BackupTrouble if the cluster file declares no backups
+     * @throws OrderTrouble if another run is in progress
      */
     public BackupRun ask(String author) {
         return ask(author, false);
     }
 
     /**
-     * Asks for one, which may be incremental, and does not wait for it.
+     * Requests a run, optionally an incremental backup, without waiting for it.
      *
-     * @param incremental whether a backup may have only what is new since the last one
-     * @throws BackupTrouble where no backups are declared, or their tool takes full ones only
-     * @throws OrderTrouble when another one is under way
+     * @param incremental whether the backup may contain only the changes since the last one
+     * @throws BackupTrouble if no backups are declared, or the backup tool takes only full backups
+     * @throws OrderTrouble if another run is in progress
      */
     public BackupRun ask(String author, boolean incremental) {
         Backup backup = DeclaredBackup.of(orders.store(), orders.cluster()).backup();
@@ -86,12 +88,12 @@ public final class BackupRuns {
     }
 
     /**
-     * The run at its end, however long that takes; taken back where nobody begins it. Who stops
-     * waiting does not stop the run.
+     * Waits without a time limit for a run to end, and returns its final state. Cancels the request
+     * if no scheduler starts it in time. The run continues if the caller stops waiting.
      *
-     * @param progress told of each thing that it does, once
-     * @param sleep waits for so many milliseconds
-     * @throws OrderTrouble when nobody begins it, or another took its place
+     * @param progress called once for each step of the run
+     * @param sleep waits for the given number of milliseconds
+     * @throws OrderTrouble if the run does not start, or another request replaces it
      */
     public BackupRun await(BackupRun asked, Consumer<String> progress, LongConsumer sleep) {
         AtomicReference<String> told = new AtomicReference<>("");

@@ -8,17 +8,17 @@ import io.pgbaton.cluster.store.Store;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Names of nodes that people type, held against the cluster file that is in force. */
+/** Validates node names given by the user against the current cluster file. */
 public final class DeclaredNodes {
 
     private DeclaredNodes() {}
 
     /**
-     * Lets a declared node pass, and whatever it is where no file is stored that reads: then others
-     * have to judge it.
+     * Checks that a node is declared in the stored cluster file. If no readable file is stored, any
+     * name is accepted and left to later checks.
      *
-     * @param node null passes
-     * @throws OrderTrouble when the cluster file has no such node
+     * @param node the node's name; null is always accepted
+     * @throws OrderTrouble if the cluster file has no such node
      */
     static void require(Store store, String cluster, @Nullable String node) {
         if (node != null) {
@@ -27,9 +27,9 @@ public final class DeclaredNodes {
     }
 
     /**
-     * Lets a declared node pass.
+     * Checks that a node is declared in the spec, at this site.
      *
-     * @throws OrderTrouble when the cluster file has no such node
+     * @throws OrderTrouble if the cluster file has no such node, or the node is at the other site
      */
     public static void require(ClusterSpec spec, String node) {
         Sites sites = spec.sites();

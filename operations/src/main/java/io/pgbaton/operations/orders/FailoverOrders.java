@@ -14,26 +14,33 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Orders failovers of a cluster's decider where automation refuses. */
+/**
+ * Requests forced failovers from a cluster's decider, for cases in which automatic failover is
+ * refused.
+ */
 public final class FailoverOrders {
 
     private static final Duration UNTIL_ENDED = Duration.ofMinutes(2);
 
     private final OrderClient<FailoverRequest> orders;
 
-    /** Is told of a failover at each look after it began. */
+    /** Receives the state of a failover at each poll after it has begun. */
     @FunctionalInterface
     public interface Progress {
 
         /**
-         * @param journal the newest one
-         * @param refusal the newest one
+         * Reports the current state of the failover.
+         *
+         * @param journal the latest recovery journal
+         * @param refusal the decider's latest refusal
          */
         void tell(FailoverRequest running, Optional<Journal> journal, Optional<Refusal> refusal);
     }
 
     /**
-     * @param clock stamps what is ordered
+     * Creates a client for one cluster.
+     *
+     * @param clock the source of the requests' timestamps
      */
     public FailoverOrders(Store store, String cluster, InstantSource clock) {
         this.orders =
@@ -49,14 +56,15 @@ public final class FailoverOrders {
     }
 
     /**
-     * Asks what one would do and what may be lost, and does not wait for the answer.
+     * Requests a report on what a forced failover would do and what data could be lost, without
+     * waiting for the answer.
      *
-     * @param why goes on record
-     * @param to who is to be primary; null: the best of those that could be
-     * @param fenced whether the author has made sure that the old primary is off, or cut from
-     *     clients and standbys
-     * @throws OrderTrouble when Patroni runs the cluster, its file has no such node, or another one
-     *     is asked for
+     * @param why the reason, which is recorded
+     * @param to the node to promote; null for the best candidate
+     * @param fenced whether the author has made sure that the old primary is powered off, or
+     *     isolated from clients and standbys
+     * @throws OrderTrouble if Patroni manages the cluster, the cluster file has no such node, or
+     *     another request is pending
      */
     public FailoverRequest look(String author, String why, @Nullable String to, boolean fenced) {
         RunByPatroni.refuse(orders.store(), orders.cluster(), "patronictl failover");
@@ -66,10 +74,10 @@ public final class FailoverOrders {
     }
 
     /**
-     * Orders what was looked at, and does not wait for it: the loss that the report shows is
-     * accepted.
+     * Requests the failover that {@link #look} reported on, accepting the data loss shown in the
+     * report. Does not wait for it.
      *
-     * @throws OrderTrouble when another one is asked for
+     * @throws OrderTrouble if another request is pending
      */
     public FailoverRequest order(FailoverRequest looked) {
         FailoverReport report = looked.report();
@@ -78,10 +86,11 @@ public final class FailoverOrders {
     }
 
     /**
-     * The order at its end; taken back where nobody begins it.
+     * Waits for a request to end, and returns its final state. Cancels the request if no decider
+     * starts it in time.
      *
-     * @param sleep waits for so many milliseconds
-     * @throws OrderTrouble when it does not end in time, or another took its place
+     * @param sleep waits for the given number of milliseconds
+     * @throws OrderTrouble if the request does not end in time, or another request replaces it
      */
     public FailoverRequest await(FailoverRequest asked, Progress progress, LongConsumer sleep) {
         Store store = orders.store();

@@ -8,7 +8,7 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
 import java.util.Optional;
 
-/** Keeps a cluster's decider from beginning a recovery, and lets it again. */
+/** Places and releases holds, which prevent a cluster's decider from starting a recovery. */
 public final class HoldOrders {
 
     private final Store store;
@@ -22,10 +22,10 @@ public final class HoldOrders {
     }
 
     /**
-     * Holds the cluster.
+     * Places a hold on the cluster.
      *
-     * @return the hold that was replaced, in force or over
-     * @throws OrderTrouble when somebody else changed it just now
+     * @return the hold that was replaced, whether active or expired
+     * @throws OrderTrouble if the hold was changed concurrently
      */
     public Optional<Hold> hold(Hold next) {
         Optional<Versioned<Hold>> before = store.get(key);
@@ -36,12 +36,13 @@ public final class HoldOrders {
     }
 
     /**
-     * Ends the hold, or acknowledges a failover.
+     * Releases the hold, or acknowledges a failover.
      *
-     * @param ack leave alone what a person has written
-     * @return what was held
-     * @throws OrderTrouble when it is a person's and only a failover was to be acknowledged, or
-     *     somebody else changed it just now
+     * @param ack whether to release only the hold that follows a failover, and not an operator's
+     *     hold
+     * @return the hold that was released
+     * @throws OrderTrouble if {@code ack} is set and the hold is an operator's, or if the hold was
+     *     changed concurrently
      */
     public Optional<Hold> release(boolean ack) {
         Optional<Versioned<Hold>> held = store.get(key);

@@ -20,16 +20,17 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Asks a service for something of one kind, and follows it to its end by what stands in the store:
- * what was done, whoever did it, and whether Kafka runs or not.
+ * Submits one kind of request to a service through etcd, and polls etcd until the request ends. The
+ * result is therefore available whichever instance handles the request, and whether or not Kafka is
+ * running.
  *
- * @param cluster whose
- * @param clock stamps what is asked for
- * @param noun what is asked for, for messages
- * @param server who does it
- * @param blocks whether a known one keeps a new one from being asked for
- * @param standing what is said of such a known one
- * @param patience how long one that began is followed
+ * @param cluster the cluster's name
+ * @param clock the source of the requests' timestamps
+ * @param noun the name of the operation in messages
+ * @param server the service that handles the requests
+ * @param blocks tests whether an existing request prevents a new one
+ * @param standing builds the error message for such an existing request
+ * @param patience how long to wait for a request to end
  */
 record OrderClient<T extends Order>(
         Store store,
@@ -44,19 +45,22 @@ record OrderClient<T extends Order>(
 
     private static final long DECIDER_POLL_MILLIS = 100;
 
-    /** A decider looks each 50 ms; a new one is elected within seconds. */
+    /**
+     * How long to wait for a decider to start a request. A decider polls every 50 ms, and a new one
+     * is elected within seconds.
+     */
     private static final Duration UNTIL_DECIDED = Duration.ofSeconds(15);
 
     /**
-     * Who does what is asked for, and what messages say of it.
+     * The service that handles requests, and the texts that describe it in messages.
      *
-     * @param key there while it runs
-     * @param untilBegun how long it may take to begin
-     * @param pollMillis between two looks at what became of an order
-     * @param look the command that shows what it does
-     * @param history the command that shows what it did
-     * @param busy why it may not have begun although it runs
-     * @param missing what to do where it does not run
+     * @param key an etcd key that exists while the service is running
+     * @param untilBegun how long the service may take to start a request
+     * @param pollMillis the interval between two polls of a request's state
+     * @param look the command that shows the service's current activity
+     * @param history the command that shows its past activity
+     * @param busy why a running service may not have started the request
+     * @param missing what to do if the service is not running
      */
     record Server(
             Key<Member> key,
@@ -68,9 +72,9 @@ record OrderClient<T extends Order>(
             String missing) {}
 
     /**
-     * One that asks the cluster's decider.
+     * Creates a client for requests to the cluster's decider.
      *
-     * @param advice what to do about one that stands in the way
+     * @param advice what to do about an existing request that blocks a new one
      */
     OrderClient(
             Store store,
@@ -102,13 +106,13 @@ record OrderClient<T extends Order>(
                 patience);
     }
 
-    /** This client, following an order for so much longer. */
+    /** Returns a copy of this client whose timeout is longer by the given duration. */
     OrderClient<T> waitingLonger(Duration more) {
         return new OrderClient<>(
                 store, cluster, clock, key, noun, server, blocks, standing, patience.plus(more));
     }
 
-    /** Tells one order from the next. */
+    /** Returns a new unique request id. */
     static String id() {
         return UUID.randomUUID().toString();
     }
@@ -118,9 +122,9 @@ record OrderClient<T extends Order>(
     }
 
     /**
-     * Writes a new one.
+     * Stores a new request in etcd.
      *
-     * @throws OrderTrouble when another one stands there
+     * @throws OrderTrouble if another request blocks it, or was stored concurrently
      */
     T ask(T order) {
         Optional<Versioned<T>> before = store.get(key);
@@ -139,9 +143,10 @@ record OrderClient<T extends Order>(
     }
 
     /**
-     * Takes back what stands there, or has it go on.
+     * Updates the stored request, for example to cancel or continue it.
      *
-     * @param next what is written in its place; empty: that cannot be done with it
+     * @param next computes the replacement; returns empty if the change does not apply to the
+     *     stored request
      */
     T change(UnaryOperator<Optional<T>> next) {
         while (true) {
@@ -153,7 +158,7 @@ record OrderClient<T extends Order>(
                                             new OrderTrouble(
                                                     "no %s of %s waits to begin"
                                                             .formatted(noun, cluster)));
-            // Whoever serves it tells each moment in the same place how far it is.
+            // // Retry on conflict: the service keeps writing its progress to the same key.
             if (ConfirmedWrite.put(store, key, found, changed).isPresent()) {
                 return changed;
             }
@@ -161,12 +166,12 @@ record OrderClient<T extends Order>(
     }
 
     /**
-     * The order at its end.
+     * Polls etcd until the request ends, and returns its final state.
      *
-     * @param progress told of it at each look after it began
-     * @param cancelled the same, taken back because nobody began it
-     * @param sleep waits for so many milliseconds
-     * @throws OrderTrouble when it does not end in time, or another took its place
+     * @param progress called at each poll after the request has started
+     * @param cancelled returns the canceled form of a request that no service has started
+     * @param sleep waits for the given number of milliseconds
+     * @throws OrderTrouble if the request does not end in time, or another request replaces it
      */
     T await(T asked, Consumer<T> progress, UnaryOperator<T> cancelled, LongConsumer sleep) {
         Instant began = now();
@@ -197,17 +202,20 @@ record OrderClient<T extends Order>(
         }
     }
 
-    /** What stands under a key; empty also while the store is away. */
+    /** Reads a key, and returns empty if it does not exist or etcd is unavailable. */
     static <V> Optional<Versioned<V>> look(Store store, Key<V> key) {
         try {
             return store.get(key);
         } catch (StoreUnavailable e) {
-            // It may come back; the next look tells.
+            // // etcd may be available again at the next poll.
             return Optional.empty();
         }
     }
 
-    /** Taken back, so that it does not begin when nobody waits for it any more. */
+    /**
+     * Cancels a request that did not start in time, so that it cannot start after the caller has
+     * stopped waiting. Returns the exception to throw.
+     */
     private OrderTrouble notBegun(Versioned<T> waiting, UnaryOperator<T> cancelled) {
         boolean taken =
                 ConfirmedWrite.commit(

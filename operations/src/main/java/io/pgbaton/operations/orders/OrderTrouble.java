@@ -1,6 +1,8 @@
 package io.pgbaton.operations.orders;
 
-/** Why something that was asked for is not done: what, where, and what to do. */
+/**
+ * Thrown when a request is not carried out. The message says what failed, where, and what to do.
+ */
 public final class OrderTrouble extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -10,18 +10,20 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a cluster's decider for rolling restarts. */
+/** Requests rolling restarts from a cluster's decider. */
 public final class RestartOrders {
 
     private static final Duration UNTIL_ENDED = Duration.ofMinutes(30);
 
-    /** Where Patroni runs the cluster. */
+    /** The command to use instead if Patroni manages the cluster. */
     private static final String INSTEAD = "patronictl restart --pending";
 
     private final OrderClient<RestartRequest> orders;
 
     /**
-     * @param clock stamps what is asked for
+     * Creates a client for one cluster.
+     *
+     * @param clock the source of the requests' timestamps
      */
     public RestartOrders(Store store, String cluster, InstantSource clock) {
         this.orders =
@@ -37,13 +39,13 @@ public final class RestartOrders {
     }
 
     /**
-     * Asks for one, and does not wait for it.
+     * Requests a rolling restart without waiting for it.
      *
-     * @param node only this one, whether a setting waits for it or not; null: each node that has a
-     *     setting which waits for a restart
-     * @param dryRun only report what would be restarted
-     * @throws OrderTrouble when Patroni runs the cluster, its file has no such node, or another one
-     *     is asked for
+     * @param node the only node to restart, even if it has no pending setting; null for every node
+     *     with a setting that is pending a restart
+     * @param dryRun whether only to report which nodes would be restarted
+     * @throws OrderTrouble if Patroni manages the cluster, the cluster file has no such node, or
+     *     another restart is in progress
      */
     public RestartRequest ask(String author, @Nullable String node, boolean dryRun) {
         RunByPatroni.refuse(orders.store(), orders.cluster(), INSTEAD);
@@ -53,11 +55,12 @@ public final class RestartOrders {
     }
 
     /**
-     * The request at its end; taken back where nobody begins it.
+     * Waits for a request to end, and returns its final state. Cancels the request if no decider
+     * starts it in time.
      *
-     * @param progress told of it at each look after it began
-     * @param sleep waits for so many milliseconds
-     * @throws OrderTrouble when it does not end in time, or another took its place
+     * @param progress called at each poll after the restart has begun
+     * @param sleep waits for the given number of milliseconds
+     * @throws OrderTrouble if the request does not end in time, or another request replaces it
      */
     public RestartRequest await(
             RestartRequest asked, Consumer<RestartRequest> progress, LongConsumer sleep) {
@@ -69,9 +72,10 @@ public final class RestartOrders {
     }
 
     /**
-     * Ends the one that waits or runs: whoever is being restarted comes back, nobody else goes.
+     * Cancels the pending or running restart. A node that is being restarted comes back up, and no
+     * further node is stopped.
      *
-     * @throws OrderTrouble when Patroni runs the cluster, or there is none
+     * @throws OrderTrouble if Patroni manages the cluster, or there is no restart to cancel
      */
     public RestartRequest cancel(String author) {
         RunByPatroni.refuse(orders.store(), orders.cluster(), INSTEAD);

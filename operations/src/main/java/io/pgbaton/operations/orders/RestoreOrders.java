@@ -28,17 +28,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Orders that a cluster goes back in time, on its own nodes. */
+/** Requests an in-place point-in-time recovery (PITR) of a cluster on its own nodes. */
 public final class RestoreOrders {
 
-    /** Where Patroni runs the cluster. */
+    /** The method to use instead if Patroni manages the cluster. */
     private static final String INSTEAD =
             "its bootstrap.method, with the command that pgbaton restore --to is (docs/backups.md)";
 
     private final OrderClient<Restoration> orders;
 
     /**
-     * @param clock stamps what is ordered
+     * Creates a client for one cluster.
+     *
+     * @param clock the source of the requests' timestamps
      */
     public RestoreOrders(Store store, String cluster, InstantSource clock) {
         this.orders =
@@ -54,12 +56,12 @@ public final class RestoreOrders {
     }
 
     /**
-     * What a person wants.
+     * The operator's parameters for an in-place restore.
      *
-     * @param until the last commits that the cluster is to have are of then; null: all there are
-     * @param source the node that reads the repository; null: the primary
-     * @param gone nodes that do not run any more, for which the author stands
-     * @param discard whether old data may be deleted where there is no room for both
+     * @param until the recovery target time; null to recover to the end of the WAL archive
+     * @param source the node that restores from the backup repository; null for the primary
+     * @param gone the nodes that the author confirms are no longer running
+     * @param discard whether the old data may be deleted if there is no disk space for both copies
      */
     public record Wish(
             String author,
@@ -74,9 +76,9 @@ public final class RestoreOrders {
     }
 
     /**
-     * What would be ordered; nothing is written.
+     * Builds and validates a restore request without storing it.
      *
-     * @throws OrderTrouble where it cannot be
+     * @throws OrderTrouble if the restore is not possible
      */
     public Restoration plan(ClusterSpec spec, Wish wish) {
         RunByPatroni.refuse(spec, INSTEAD);
@@ -111,7 +113,10 @@ public final class RestoreOrders {
                 last == null ? List.of() : last.detours());
     }
 
-    /** Otherwise the data that an earlier one has made would be kept, and no others. */
+    /**
+     * Checks that the nodes have rolled back a canceled earlier restore. Otherwise its restored
+     * data would be kept as the old data, and the original data would be lost.
+     */
     private static void requireUndone(
             @Nullable Restoration last, ClusterSnapshot keys, Set<String> gone) {
         if (last == null || last.state() != State.CANCELLED || last.discard()) {
@@ -133,7 +138,10 @@ public final class RestoreOrders {
         }
     }
 
-    /** Who could acknowledge a commit is asked on its host, or somebody answers for it. */
+    /**
+     * Checks that every node that could acknowledge a commit is either declared, so that it reports
+     * its own shutdown, or confirmed as gone by the author.
+     */
     private static void requireWord(
             ClusterSpec spec, @Nullable Topology topology, Set<String> gone) {
         Set<String> known = new TreeSet<>();
@@ -202,19 +210,20 @@ public final class RestoreOrders {
     }
 
     /**
-     * Orders it.
+     * Stores the restore request in etcd.
      *
-     * @throws OrderTrouble when another one runs
+     * @throws OrderTrouble if another restore is in progress
      */
     public Restoration order(Restoration planned) {
         return orders.ask(planned);
     }
 
     /**
-     * The order at its end, however long that takes. Who stops waiting does not stop it.
+     * Waits without a time limit for the restore to end, and returns its final state. The restore
+     * continues if the caller stops waiting.
      *
-     * @param progress told what it waits for, each time that this changes
-     * @param sleep waits for so many milliseconds
+     * @param progress called with what the restore is waiting for, whenever that changes
+     * @param sleep waits for the given number of milliseconds
      */
     public Restoration await(Restoration asked, Consumer<String> progress, LongConsumer sleep) {
         AtomicReference<String> told = new AtomicReference<>("");
@@ -231,20 +240,20 @@ public final class RestoreOrders {
     }
 
     /**
-     * Takes the one back that runs: the nodes go on with the data that they had.
+     * Cancels the running restore, so that the nodes return to their previous data.
      *
-     * @throws OrderTrouble when there is none
+     * @throws OrderTrouble if no restore is running
      */
     public Restoration cancel(String author) {
         return change(order -> order.cancelled("taken back by " + author));
     }
 
     /**
-     * Allows the one that runs more, where it cannot go on without.
+     * Gives the running restore further permissions that it needs in order to continue.
      *
-     * @param gone nodes that do not run any more, for which the author stands
-     * @param discard whether old data may be deleted where there is no room for both
-     * @throws OrderTrouble when there is none
+     * @param gone the nodes that the author confirms are no longer running
+     * @param discard whether the old data may be deleted if there is no disk space for both copies
+     * @throws OrderTrouble if no restore is running
      */
     public Restoration allow(Set<String> gone, boolean discard) {
         return change(order -> order.allowing(gone, discard));

@@ -4,27 +4,28 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Store;
 
-/** Refuses what is Patroni's work in clusters that Patroni runs. */
+/** Refuses operations that Patroni performs itself in the clusters that it manages. */
 public final class RunByPatroni {
 
     private RunByPatroni() {}
 
     /**
-     * Lets every other cluster pass.
+     * Throws if the stored cluster file has {@code engine: patroni}.
      *
-     * @param instead the command to use there
-     * @throws OrderTrouble when Patroni runs it
+     * @param instead the command to use with Patroni
+     * @throws OrderTrouble if Patroni manages the cluster
      */
     static void refuse(Store store, String cluster, String instead) {
-        // A file that does not read is for whoever serves the order to judge.
+        // // If the file cannot be parsed, leave the decision to the service that handles the
+        // request.
         DeclaredFile.of(store, cluster).readable().ifPresent(spec -> refuse(spec, instead));
     }
 
     /**
-     * Lets every cluster pass whose file names another engine than Patroni.
+     * Throws if the spec has {@code engine: patroni}.
      *
-     * @param instead the command to use there
-     * @throws OrderTrouble when Patroni runs it
+     * @param instead the command to use with Patroni
+     * @throws OrderTrouble if Patroni manages the cluster
      */
     public static void refuse(ClusterSpec spec, String instead) {
         if (spec.engine() == ClusterSpec.Engine.PATRONI) {

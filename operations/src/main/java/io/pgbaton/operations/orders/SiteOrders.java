@@ -21,14 +21,16 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** What people ask of the decider of one of two sites. */
+/** Submits an operator's requests to the local decider of a cluster with two sites. */
 public final class SiteOrders {
     private static final Duration UNTIL_ENDED = Duration.ofMinutes(2);
 
     private final OrderClient<SiteTake> orders;
 
     /**
-     * @param clock stamps what is asked for
+     * Creates a client for one cluster.
+     *
+     * @param clock the source of the requests' timestamps
      */
     public SiteOrders(Store store, String cluster, InstantSource clock) {
         this.orders =
@@ -44,9 +46,9 @@ public final class SiteOrders {
     }
 
     /**
-     * The sites of the cluster.
+     * Returns the cluster's two sites.
      *
-     * @throws OrderTrouble when it has one only
+     * @throws OrderTrouble if the cluster has only one site
      */
     public Sites sites() {
         return DeclaredFile.of(orders.store(), orders.cluster())
@@ -60,12 +62,12 @@ public final class SiteOrders {
     }
 
     /**
-     * Asks that this site serves, and follows that to its end.
+     * Requests that this site become the active one, and waits for the request to end.
      *
-     * @param force null: the other site hands the writes over
-     * @param progress told of it at each look after it began, with the newest journal
-     * @param sleep waits for so many milliseconds
-     * @throws OrderTrouble when it does not end in time, or another took its place
+     * @param force the parameters of a forced failover; null for a planned site switchover
+     * @param progress called at each poll after the request has started, with the latest journal
+     * @param sleep waits for the given number of milliseconds
+     * @throws OrderTrouble if the request does not end in time, or another request replaces it
      */
     public SiteTake take(
             String author,
@@ -87,9 +89,10 @@ public final class SiteOrders {
     }
 
     /**
-     * Says that somebody has seen to what this site's nodes have kept aside; no file is deleted.
+     * Records that an operator has dealt with the data directories that this site's nodes saved
+     * when they rejoined. Deletes no files.
      *
-     * @return the records as they were
+     * @return the affected rejoin records, as they were before the change
      */
     public List<Rejoin> acknowledge() {
         Store store = orders.store();
@@ -117,10 +120,10 @@ public final class SiteOrders {
     }
 
     /**
-     * Refuses what would leave the other site behind.
+     * Refuses an operation that does not support a second site.
      *
-     * @param what is asked for
-     * @throws OrderTrouble when the cluster has two sites
+     * @param what the operation's name in the error message
+     * @throws OrderTrouble if the cluster has two sites
      */
     public static void refuseAtTwo(ClusterSpec spec, String what) {
         if (spec.sites() != null) {
@@ -131,9 +134,9 @@ public final class SiteOrders {
     }
 
     /**
-     * Refuses what only the site that serves can do.
+     * Refuses an operation that only the active site can perform.
      *
-     * @throws OrderTrouble when this one follows
+     * @throws OrderTrouble if this is the standby site
      */
     static void refuseWhileFollowing(Store store, String cluster, String what) {
         ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);

@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a cluster's decider for planned switchovers. */
+/** Requests planned switchovers from a cluster's decider. */
 public final class SwitchoverOrders {
 
     private static final Duration UNTIL_ENDED = Duration.ofMinutes(2);
@@ -21,7 +21,9 @@ public final class SwitchoverOrders {
     private final OrderClient<SwitchoverRequest> orders;
 
     /**
-     * @param clock stamps what is asked for
+     * Creates a client for one cluster.
+     *
+     * @param clock the source of the requests' timestamps
      */
     public SwitchoverOrders(Store store, String cluster, InstantSource clock) {
         this.orders =
@@ -37,13 +39,14 @@ public final class SwitchoverOrders {
     }
 
     /**
-     * Asks for one, and does not wait for it.
+     * Requests a switchover without waiting for it.
      *
-     * @param to who is to be primary; null: the best of those that could be
-     * @param notBefore when it is to begin; null: at once
-     * @param dryRun only report what stands for and against it
-     * @param drain how to treat running transactions; null: as the coordinator does by default
-     * @throws OrderTrouble when the cluster file has no such node, or another one is asked for
+     * @param to the node to promote; null for the best candidate
+     * @param notBefore when to begin; null for immediately
+     * @param dryRun whether only to run the pre-flight checks
+     * @param drain how to treat running transactions; null for the coordinator's default
+     * @throws OrderTrouble if the cluster file has no such node, or another switchover is pending
+     *     or running
      */
     public SwitchoverRequest ask(
             String author,
@@ -58,11 +61,12 @@ public final class SwitchoverOrders {
     }
 
     /**
-     * The request at its end; taken back where nobody begins it.
+     * Waits for a request to end, and returns its final state. Cancels the request if no decider
+     * starts it in time.
      *
-     * @param progress told of it at each look after it began, with the newest journal
-     * @param sleep waits for so many milliseconds
-     * @throws OrderTrouble when it does not end in time, or another took its place
+     * @param progress called at each poll after the switchover has begun, with the latest journal
+     * @param sleep waits for the given number of milliseconds
+     * @throws OrderTrouble if the request does not end in time, or another request replaces it
      */
     public SwitchoverRequest await(
             SwitchoverRequest asked,
@@ -88,9 +92,9 @@ public final class SwitchoverOrders {
     }
 
     /**
-     * Takes back the one that was asked for.
+     * Cancels the pending switchover.
      *
-     * @throws OrderTrouble when none waits to begin
+     * @throws OrderTrouble if no switchover is waiting to begin
      */
     public SwitchoverRequest cancel(String author) {
         return orders.change(

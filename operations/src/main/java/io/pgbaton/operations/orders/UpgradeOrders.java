@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Orders that a cluster gets another major version of PostgreSQL, and each step of it. */
+/** Requests a major version upgrade of a cluster, and each of its steps (docs/major-upgrade.md). */
 public final class UpgradeOrders {
 
     private static final long LOOK_MILLIS = 200;
@@ -29,7 +29,9 @@ public final class UpgradeOrders {
     private final OrderClient<MajorUpgrade> orders;
 
     /**
-     * @param clock stamps what is ordered
+     * Creates a client for one cluster.
+     *
+     * @param clock the source of the requests' timestamps
      */
     public UpgradeOrders(Store store, String cluster, InstantSource clock) {
         this.orders =
@@ -45,12 +47,14 @@ public final class UpgradeOrders {
     }
 
     /**
-     * Orders the other side.
+     * Starts an upgrade by requesting the creation of the new side, that is, the servers of the new
+     * version.
      *
-     * @param spec that is in force
-     * @param primary its sealed primary
-     * @param other the cluster file of the new side
-     * @throws OrderTrouble when there is one already, or the new side's file does not do
+     * @param spec the current spec
+     * @param primary the current sealed primary
+     * @param other the text of the new side's cluster file
+     * @throws OrderTrouble if an upgrade is already in progress, or the new side's file is
+     *     unsuitable
      */
     public MajorUpgrade start(
             String author,
@@ -74,7 +78,10 @@ public final class UpgradeOrders {
                         primary));
     }
 
-    /** What is done to the new servers must not befall those that serve. */
+    /**
+     * Checks that operations on the new servers cannot affect the active ones through a shared
+     * name, address or restart command.
+     */
     private static void requireOwnServers(ClusterSpec spec, ClusterSpec next) {
         if (!next.name().equals(spec.name())) {
             throw new OrderTrouble(
@@ -107,7 +114,10 @@ public final class UpgradeOrders {
         }
     }
 
-    /** The log of one would replace that of the other. */
+    /**
+     * Checks that each side has its own backup location, because one side's WAL would overwrite the
+     * other's.
+     */
     private static void requireOwnPlace(@Nullable Backup present, @Nullable Backup next) {
         if (present != null
                 && next != null
@@ -122,7 +132,10 @@ public final class UpgradeOrders {
         }
     }
 
-    /** On a host of its own, so that the primary's has nothing more to do. */
+    /**
+     * Chooses the new side's primary on a different host than the current primary, so that it adds
+     * no load there.
+     */
     private static String first(ClusterSpec spec, String primary, ClusterSpec next) {
         String busy = spec.nodeOrThrow(primary).host();
         return next.nodes().stream()
@@ -137,17 +150,17 @@ public final class UpgradeOrders {
                                                 + primary));
     }
 
-    /** The newest; empty: there was none. */
+    /** Returns the latest upgrade, or empty if there has been none. */
     public Optional<MajorUpgrade> newest() {
         return orders.store().get(Key.majorUpgrade(orders.cluster())).map(Versioned::value);
     }
 
     /**
-     * Has the sides change places.
+     * Requests a switchover or switchback between the two sides.
      *
-     * @param back whether the old side is to serve again
-     * @param agreed what may differ between the sides, by name
-     * @throws OrderTrouble when it is not so far
+     * @param back whether the old side is to become active again
+     * @param agreed the names of the differences between the sides that the operator accepts
+     * @throws OrderTrouble if the upgrade is not in a state that allows the switch
      */
     public MajorUpgrade exchange(String author, boolean back, List<String> agreed) {
         return change(
@@ -168,9 +181,10 @@ public final class UpgradeOrders {
     }
 
     /**
-     * Has the side removed that does not serve.
+     * Requests the removal of the inactive side.
      *
-     * @param moved whether the new side has to serve for that
+     * @param moved true if the new side must be active (finish), false if the old side must be
+     *     (cancel)
      */
     public MajorUpgrade remove(boolean moved) {
         return change(
@@ -203,7 +217,7 @@ public final class UpgradeOrders {
                         + " is under way; begin one: pgbaton major-upgrade start --to VERSION");
     }
 
-    /** What the nodes have told of an order, by their names. */
+    /** Returns the progress that each node has reported for the upgrade, by node name. */
     public Map<String, UpgradedNode> nodes(MajorUpgrade order) {
         Store store = orders.store();
         return store.list(Key.upgradedPrefix(orders.cluster())).entries().stream()
@@ -213,9 +227,9 @@ public final class UpgradeOrders {
     }
 
     /**
-     * The order once it is in one of these states, however long that takes.
+     * Waits without a time limit until the upgrade reaches one of the given states, and returns it.
      *
-     * @param progress handed it at each look before that
+     * @param progress called at each poll until then
      */
     public MajorUpgrade await(
             MajorUpgrade asked,

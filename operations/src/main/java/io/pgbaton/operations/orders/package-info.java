@@ -1,6 +1,6 @@
 /**
- * What a person asks the control plane for through the store: whether it may be asked for, how it
- * is written there, how its answer is followed.
+ * Submits operators' requests to the control plane through etcd: validates them, stores them, and
+ * waits for their results.
  */
 @NullMarked
 package io.pgbaton.operations.orders;

@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** What keeps Patroni from its next failover, or weakens it, by its own keys. Pure. */
+/**
+ * Finds conditions that would prevent or impair Patroni's next failover, based on Patroni's own
+ * etcd keys. Performs no I/O.
+ */
 public final class PatroniFitness {
 
     private PatroniFitness() {}
 
-    /** What is to be mended while the primary leads. */
+    /** Returns the problems that should be fixed while the primary is still running. */
     public static List<Defect> of(ClusterSpec spec, String primary, PatroniState patroni) {
         String scope = scope(spec);
         List<Defect> found = new ArrayList<>();
@@ -61,9 +64,10 @@ public final class PatroniFitness {
     }
 
     /**
-     * Members whose API is away. Where none answers it may be kept from this host on purpose.
+     * Returns a warning for each member whose API does not respond. Reports nothing if no member
+     * responds, because the API may be deliberately blocked for this host.
      *
-     * @param answers by member
+     * @param answers whether the API responded, by member name
      */
     public static List<Defect> silent(Map<String, Boolean> answers) {
         return answers.containsValue(true)
@@ -81,14 +85,17 @@ public final class PatroniFitness {
                 : List.of();
     }
 
-    /** Why nobody takes over, and what ends that. */
+    /**
+     * Returns the message that Patroni is paused and will not fail over, with the command to resume
+     * it.
+     */
     public static String paused(ClusterSpec spec) {
         return "Patroni is paused (maintenance mode), and replaces no dead leader: patronictl"
                 + " resume "
                 + scope(spec);
     }
 
-    /** What patronictl calls the cluster. */
+    /** Returns the cluster's Patroni scope, which is its name in patronictl. */
     public static String scope(ClusterSpec spec) {
         Patroni declared = Objects.requireNonNull(spec.patroni());
         return declared.scope();

@@ -9,11 +9,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a Patroni cluster, as it says of itself in its leased key.
+ * A member of a Patroni cluster, as described by its own leased key in etcd.
  *
  * @param api the address of its REST API
- * @param noFailoverTags the tags that keep it from being promoted, as Patroni's file has them
- * @param noSyncTag the tag that keeps it from being a synchronous standby; null: none
+ * @param noFailoverTags the tags that prevent its promotion, as written in Patroni's configuration
+ * @param noSyncTag the tag that prevents it from being a synchronous standby; null if there is none
  */
 public record PatroniMember(
         String name,
@@ -25,7 +25,10 @@ public record PatroniMember(
 
     private static final int POSTGRES = 5432;
 
-    /** Reads a member's value; empty where it does not say yet how it is reached. */
+    /**
+     * Parses the value of a member's key. Returns empty if the member has not published its
+     * addresses yet.
+     */
     static Optional<PatroniMember> of(String name, JsonNode value) {
         try {
             ServerAddress postgres = ServerAddress.parse(value.path("conn_url").asText());
@@ -44,7 +47,10 @@ public record PatroniMember(
         }
     }
 
-    /** As in patroni/tags.py, a priority has no effect if the other tag is there and false. */
+    /**
+     * Returns those of the two tags that exclude the member. As in patroni/tags.py, the priority
+     * has no effect if the flag is present and false.
+     */
     private static List<String> excluding(JsonNode tags, String flag, String priority) {
         List<String> found = new ArrayList<>();
         if (PatroniValues.isSet(tags.path(flag))) {
@@ -58,18 +64,21 @@ public record PatroniMember(
         return List.copyOf(found);
     }
 
-    /** Whether it may be promoted. */
+    /** Returns whether the member may be promoted. */
     public boolean candidate() {
         return noFailoverTags.isEmpty();
     }
 
-    /** For a member that is no candidate: {@code the tag failover_priority: 0}, for example. */
+    /**
+     * Names the tags that prevent the member's promotion, for example {@code the tag
+     * failover_priority: 0}.
+     */
     public String noFailoverCause() {
         return (noFailoverTags.size() == 1 ? "the tag " : "the tags ")
                 + String.join(" and ", noFailoverTags);
     }
 
-    /** As pgbaton watches it. */
+    /** Returns the member as a node that pgbaton can monitor. */
     public ClusterSpec.Node node() {
         return new ClusterSpec.Node(name, host, port, "default", 100, candidate());
     }

@@ -24,17 +24,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Patroni's keys in etcd say (patroni/dcs/__init__.py); pgbaton only reads them.
+ * The state of a Patroni cluster according to its keys in etcd (patroni/dcs/__init__.py). pgbaton
+ * never writes these keys.
  *
- * @param leader who holds the leader key; null: nobody
- * @param sync the standbys that may have to acknowledge a commit; empty where none must
- * @param acknowledging how many of them must
- * @param move what somebody asked Patroni to do with the role; null: nothing
- * @param paused whether Patroni leaves the role alone
- * @param synchronous whether the configuration wants synchronous standbys
- * @param quorum whether it wants them with quorum commit
- * @param strict whether commits wait until there is one again, rather than go without
- * @param restarts member to the settings that wait for a restart of it
+ * @param leader the member that holds the leader key; null if none does
+ * @param sync the standbys that may have to acknowledge a commit; empty if none must
+ * @param acknowledging how many of these standbys must acknowledge each commit
+ * @param move the switchover or failover that was requested from Patroni; null if there is none
+ * @param paused whether Patroni is paused (maintenance mode)
+ * @param synchronous whether {@code synchronous_mode} is enabled
+ * @param quorum whether the synchronous mode is quorum commit
+ * @param strict whether commits block while there is no synchronous standby
+ * @param restarts the settings that are pending a restart, by member name
  */
 public record PatroniState(
         @Nullable String leader,
@@ -49,10 +50,10 @@ public record PatroniState(
         SortedMap<String, String> restarts) {
 
     /**
-     * A switchover or failover that Patroni was asked for.
+     * A switchover or failover that was requested from Patroni.
      *
-     * @param to the member that is to lead; null: Patroni picks one
-     * @param at when it is to begin; null: now
+     * @param to the member to promote; null if Patroni chooses
+     * @param at the scheduled time; null for immediately
      */
     public record Move(@Nullable String from, @Nullable String to, @Nullable Instant at) {
 
@@ -62,9 +63,10 @@ public record PatroniState(
     }
 
     /**
-     * Reads the keys.
+     * Parses Patroni's etcd keys.
      *
-     * @param keys by what follows the scope's prefix; a value that does not read counts as absent
+     * @param keys the values, by key name without the scope's prefix; a value that cannot be parsed
+     *     counts as absent
      */
     public static PatroniState of(Map<String, String> keys) {
         SortedMap<String, PatroniMember> members = new TreeMap<>();
@@ -110,10 +112,11 @@ public record PatroniState(
     }
 
     /**
-     * The same by its REST API (patroni/utils.py, cluster_as_json), but for moves and restarts.
+     * Builds the state from Patroni's REST API (patroni/utils.py, cluster_as_json), without
+     * requested switchovers and pending restarts.
      *
-     * @param cluster the answer to {@code /cluster}
-     * @param config the answer to {@code /config}
+     * @param cluster the response to {@code /cluster}
+     * @param config the response to {@code /config}
      */
     public static PatroniState ofApi(JsonNode cluster, JsonNode config) {
         Map<String, String> keys = new HashMap<>(Map.of("config", config.toString()));
@@ -144,7 +147,10 @@ public record PatroniState(
         return of(keys);
     }
 
-    /** Who acknowledges the commits of a primary; empty while it is the only member. */
+    /**
+     * Returns the quorum rule that describes which standbys acknowledge the primary's commits, or
+     * empty if the primary is the only member.
+     */
     public Optional<DurabilityRule> rule(Epoch epoch, String primary) {
         SortedSet<String> voters = new TreeSet<>(sync);
         voters.remove(primary);

@@ -1,4 +1,7 @@
-/** What Patroni says of its cluster, and what keeps it from a failover. */
+/**
+ * Parses the state that Patroni publishes about its cluster, and finds conditions that would
+ * prevent a failover.
+ */
 @NullMarked
 package io.pgbaton.operations.patroni;
 

@@ -7,27 +7,28 @@ import java.util.stream.Stream;
 /**
  * The differences between nodes that an administrator has declared as intended.
  *
- * @param names each the name of a difference, optionally followed by {@code @NODE}
- * @param howToDeclare a remedy in which {@code %s} is the name
+ * @param names the names of the differences, each optionally followed by {@code @NODE}
+ * @param howToDeclare advice on declaring a difference, with {@code %s} in place of its name
  */
 public record AllowedDifferences(List<String> names, String howToDeclare) {
 
-    /** Those of the cluster file. */
+    /** Returns the differences declared in the cluster file. */
     public static AllowedDifferences of(ClusterSpec spec) {
         return new AllowedDifferences(
                 spec.allowedDifferences(), "add %s to spec.allowedDifferences");
     }
 
-    /** Those of the command line of {@code pgbaton check}. */
+    /** Returns the differences declared on the command line of {@code pgbaton check}. */
     public static AllowedDifferences ofCheck(List<String> names) {
         return new AllowedDifferences(names, "pass --allow-difference %s");
     }
 
     /**
-     * Whether a difference is declared. One that is declared for a node holds whether that node is
-     * the primary or the standby, so that it survives a switchover.
+     * Returns whether a difference is declared as intended. A declaration for a node applies
+     * whether that node is the primary or the standby, so that it survives a switchover.
      *
-     * @param name {@code pg_hba.conf} also covers {@code pg_hba.conf:app}, and so on
+     * @param name the difference's name; declaring {@code pg_hba.conf} also covers {@code
+     *     pg_hba.conf:app}, and so on
      */
     boolean allows(String name, String... nodes) {
         return Stream.of(name, name.replaceFirst("(?s):.*", ""))
@@ -39,7 +40,7 @@ public record AllowedDifferences(List<String> names, String howToDeclare) {
                 .anyMatch(form -> names.stream().anyMatch(form::equalsIgnoreCase));
     }
 
-    /** The end of a finding's text. */
+    /** Returns the suffix of a finding that explains how to declare the difference as intended. */
     String hint(String name) {
         return " (if this is intended, " + howToDeclare.formatted(name) + ")";
     }

@@ -14,7 +14,10 @@ import java.util.stream.Collectors;
 /** Reads {@link NodeProfile.Authentication}. */
 final class AuthenticationReader {
 
-    /** Whether the role may read both files; the view of the second came with version 15. */
+    /**
+     * Tests whether the role may read pg_hba.conf and pg_ident.conf. The view of pg_ident.conf
+     * exists from version 15.
+     */
     private static final String RIGHTS =
             """
             select has_table_privilege('pg_hba_file_rules', 'select')
@@ -24,8 +27,9 @@ final class AuthenticationReader {
             """;
 
     /**
-     * Groups and patterns are resolved as PostgreSQL does it, also for superusers (hba.c,
-     * check_role). Columns that came with version 16 are read by name.
+     * Reads pg_hba.conf, resolving groups and regular expressions as PostgreSQL does, also for
+     * superusers (hba.c, check_role). Columns added in version 16 are read through JSON, so that
+     * the query also runs on older versions.
      */
     private static final String HBA =
             """
@@ -51,8 +55,8 @@ final class AuthenticationReader {
             """;
 
     /**
-     * A line with an error and a type, such as hostssl without TLS, matches nothing and is
-     * harmless.
+     * Lists the invalid lines of pg_hba.conf. Skips lines that have both an error and a type, such
+     * as hostssl without TLS, because they match nothing and are harmless.
      */
     private static final String FLAWS =
             """
@@ -106,8 +110,8 @@ final class AuthenticationReader {
     }
 
     /**
-     * The lines of {@code pg_hba.conf} that would prevent a start; the role must be allowed to read
-     * it.
+     * Returns the lines of {@code pg_hba.conf} that would prevent the server from starting. The
+     * role must be allowed to read the file.
      */
     static List<String> flaws(Session session, Duration patience) throws NodeException {
         return Row.of(session.query(FLAWS, patience)).stream()
@@ -115,7 +119,7 @@ final class AuthenticationReader {
                 .toList();
     }
 
-    /** An address as PostgreSQL prints it, without the zone of a link-local one. */
+    /** Parses an IP address as PostgreSQL prints it, dropping the zone of a link-local address. */
     static InetAddress address(String text) {
         return InetAddress.ofLiteral(text.replaceFirst("%.*", ""));
     }

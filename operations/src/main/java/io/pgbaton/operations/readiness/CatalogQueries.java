@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Queries in an open transaction, some of which may fail without ending it. */
+/**
+ * Runs queries in an open transaction, using a savepoint so that optional queries can fail without
+ * aborting it.
+ */
 final class CatalogQueries {
 
     private final Session session;
@@ -35,7 +38,7 @@ final class CatalogQueries {
             return rows.get(index, column);
         }
 
-        /** Empty for SQL NULL. */
+        /** Returns a column's value, or an empty string for SQL NULL. */
         String text(String column) {
             return Objects.requireNonNullElse(nullable(column), "");
         }
@@ -44,7 +47,7 @@ final class CatalogQueries {
             return "t".equals(nullable(column));
         }
 
-        /** A column with one value on each line. */
+        /** Splits a column's value into its lines. */
         Set<String> lines(String column) {
             return text(column).lines().collect(Collectors.toUnmodifiableSet());
         }
@@ -54,7 +57,7 @@ final class CatalogQueries {
         return Row.of(session.query(sql, patience));
     }
 
-    /** Empty where the server answers with an error. */
+    /** Runs a query, and returns empty if the server responds with an error. */
     Optional<List<Row>> attempt(String sql) throws NodeException {
         try {
             return Optional.of(rows(sql));

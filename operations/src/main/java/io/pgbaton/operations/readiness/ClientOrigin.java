@@ -8,13 +8,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Where a client connects from, as far as the lines of a {@code pg_hba.conf} distinguish that. */
+/**
+ * The place from which a client connects, at the level of detail that {@code pg_hba.conf}
+ * distinguishes.
+ */
 sealed interface ClientOrigin {
 
-    /** Whether a line's address covers it. */
+    /** Returns whether the address of a {@code pg_hba.conf} line matches this origin. */
     Match in(Rule rule);
 
-    /** Whether it is the server's own host. */
+    /** Returns whether this origin is the server's own host. */
     boolean isLocal();
 
     /** A Unix socket. */
@@ -74,8 +77,8 @@ sealed interface ClientOrigin {
     }
 
     /**
-     * One origin in each range of addresses that these lines treat alike: a range begins with a
-     * line's network, or just after it.
+     * Returns one origin for each address range that the given lines treat alike. Each range begins
+     * at a line's network or just after it.
      */
     static Set<ClientOrigin> representing(List<Rule> rules) {
         Set<ClientOrigin> origins = new LinkedHashSet<>();

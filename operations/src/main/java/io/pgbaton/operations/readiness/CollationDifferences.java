@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts that sort text differently. A standby has the primary's indexes, and searches them in the
- * order of its own C or ICU library.
+ * Finds standbys whose hosts sort text differently from the primary's. A standby has the primary's
+ * indexes, but searches them in the order of its own C or ICU library.
  */
 final class CollationDifferences {
 
@@ -68,7 +68,10 @@ final class CollationDifferences {
         return true;
     }
 
-    /** Collations that columns, indexes or domains name themselves. */
+    /**
+     * Compares the library version behind the collations that columns, indexes or domains specify
+     * explicitly.
+     */
     private static void columns(
             NodePair pair, UsageSurvey survey, String provider, String primary) {
         String standby = pair.standby.software().collationVersions().get(provider);
@@ -94,7 +97,10 @@ final class CollationDifferences {
         }
     }
 
-    /** Databases that were created with another version than the primary's host has now. */
+    /**
+     * Reports databases whose recorded collation version differs from the current one on the
+     * primary's host.
+     */
     static Readiness outdated(String node, NodeProfile primary, AllowedDifferences allowed) {
         List<Defect> found = new ArrayList<>();
         for (NodeProfile.DatabaseLocale locale : primary.software().locales()) {

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What one database needs of the host that it runs on.
+ * The extensions, libraries and collation providers that one database needs on its host.
  *
- * @param extensions by name, the installed version
- * @param libraries those of its C functions, except where a function has an absolute path
- * @param collationProviders {@code collprovider} of the collations that its objects name
+ * @param extensions the installed version of each extension, by name
+ * @param libraries the libraries of its C functions, except those named by an absolute path
+ * @param collationProviders the {@code collprovider} of the collations that its objects use
  */
 public record DatabaseUsage(
         Map<String, String> extensions, Set<String> libraries, Set<String> collationProviders) {
@@ -35,7 +35,7 @@ public record DatabaseUsage(
         DatabaseUsage of(String node, String database) throws NodeException;
     }
 
-    /** Reads the session's database; any role may. */
+    /** Reads the usage of the session's database. Requires no privileges. */
     public static DatabaseUsage read(Session session, Duration patience) throws NodeException {
         DatabaseUsage usage = new DatabaseUsage(new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
         for (Row row : Row.of(session.query(QUERY, patience))) {

@@ -1,25 +1,25 @@
 package io.pgbaton.operations.readiness;
 
 /**
- * What is to be mended on a node before the write role moves.
+ * A problem that should be fixed before the next failover or switchover.
  *
- * @param node its name, or {@link #CLUSTER}
- * @param text for people: what is wrong, and what to do
+ * @param node the affected node's name, or {@link #CLUSTER}
+ * @param text a message that says what is wrong and what to do
  */
 public record Defect(String node, Weight weight, String text) {
 
-    /** In place of a node's name where it is about none of them. */
+    /** The node name used for a problem that concerns the whole cluster. */
     public static final String CLUSTER = "";
 
-    /** What it means for the next move. */
+    /** The severity of a problem, in terms of its effect on the next failover or switchover. */
     public enum Weight {
-        /** Nothing, but clients suffer now. */
+        /** A failover is not affected, but clients are affected now. */
         URGENT,
-        /** The node cannot be changed: it can neither give the role away nor take it. */
+        /** pgbaton cannot change the node, so it can be neither demoted nor promoted. */
         STUCK,
-        /** The role must not be moved there. */
+        /** The node must not be promoted. */
         UNFIT,
-        /** The move succeeds, and something is worse afterwards. */
+        /** A failover would succeed, but leave the cluster in a worse state. */
         WEAK
     }
 
@@ -39,7 +39,7 @@ public record Defect(String node, Weight weight, String text) {
         return new Defect(node, Weight.WEAK, text);
     }
 
-    /** Whether the role must not be moved to or from there. */
+    /** Returns whether this problem blocks a switchover to or from the node. */
     boolean bars() {
         return weight == Weight.STUCK || weight == Weight.UNFIT;
     }

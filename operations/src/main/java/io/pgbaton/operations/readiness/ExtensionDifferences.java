@@ -10,13 +10,16 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Extensions and libraries that the primary's databases need and a standby's host lacks. */
+/** Finds extensions and libraries that the primary's databases need and a standby's host lacks. */
 final class ExtensionDifferences {
 
     private final NodePair pair;
     private final UsageSurvey survey;
 
-    /** What the standby lacks and no database that could be read needs. */
+    /**
+     * The extensions and libraries that the standby lacks, but that none of the readable databases
+     * needs.
+     */
     private final SortedSet<String> perhapsUnused = new TreeSet<>();
 
     private ExtensionDifferences(NodePair pair, UsageSurvey survey) {
@@ -30,7 +33,7 @@ final class ExtensionDifferences {
         differences.unread();
     }
 
-    /** Returns the names of those that are missing. */
+    /** Reports missing and outdated extensions, and returns the names of the missing ones. */
     private Set<String> extensions() {
         Map<String, String> primary = pair.primary.software().extensions();
         Map<String, String> standby = pair.standby.software().extensions();
@@ -101,7 +104,7 @@ final class ExtensionDifferences {
             perhapsUnused.add(name);
             return;
         }
-        // grants.sql installs dblink in this database, and clients do not depend on it there.
+        // // grants.sql installs dblink in database postgres, where clients do not depend on it.
         boolean ours =
                 name.endsWith(":dblink") && databases.equals(List.of(ControlSession.DATABASE));
         pair.differs(
@@ -122,7 +125,10 @@ final class ExtensionDifferences {
         }
     }
 
-    /** Versions are compared by the numbers in them. */
+    /**
+     * Returns whether the first version is older than the second, comparing only the numbers in
+     * them.
+     */
     private static boolean isOlder(String one, String other) {
         return Arrays.compare(numbers(one), numbers(other)) < 0;
     }

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@link NodeFitness}; changes nothing, takes no lock. */
+/** Reads {@link NodeFitness} from a node. Changes nothing and takes no lock. */
 public final class FitnessReader {
 
     private static final String ABOUT =
@@ -42,7 +42,10 @@ public final class FitnessReader {
               and source not in ('user', 'database', 'database user', 'client')\
             """;
 
-    /** Who may log in how often, until when; and the database that all of them use. */
+    /**
+     * Reads the login permission, connection limit and password expiry of the given roles, and the
+     * limits of the current database.
+     */
     private static final String LOGINS =
             """
             select rolname as who, rolcanlogin as may, rolconnlimit as most,
@@ -53,7 +56,10 @@ public final class FitnessReader {
              where datname = current_database()\
             """;
 
-    /** Whoever has the lock, or the name, of control sessions, and can be ended by none. */
+    /**
+     * Lists superuser sessions that use the advisory lock or the application name of control
+     * sessions, and that the current role cannot terminate.
+     */
     private static final String SUPERUSERS =
             """
             select pid from pg_stat_activity
@@ -72,7 +78,7 @@ public final class FitnessReader {
         this.patience = patience;
     }
 
-    /** Of a node that pgbaton leads, with its control role. */
+    /** Reads a node that pgbaton manages, connecting as the control role. */
     public NodeFitness read(NodeDialer dialer, ClusterSpec spec, ClusterSpec.Node node)
             throws NodeException {
         NodeFacts facts = new NodeFactsReader(dialer, patience).read(spec, node);
@@ -91,10 +97,11 @@ public final class FitnessReader {
     }
 
     /**
-     * Of any server from version 14 on, where pgbaton has no roles and needs no grants.
+     * Reads any server of version 14 or later, without needing pgbaton's roles or grants.
      *
-     * @param session in a transaction, of a role that may read all settings and statistics
-     * @param replication the role that standbys stream with
+     * @param session a session in an open transaction, whose role may read all settings and
+     *     statistics
+     * @param replication the role that standbys use for replication
      */
     public NodeFitness read(Session session, String replication) throws NodeException {
         List<String> names = List.of(replication);
@@ -108,7 +115,10 @@ public final class FitnessReader {
     }
 
     /**
-     * @param silent roles that commit nothing of the users'; one at least
+     * Runs the queries that managed and unmanaged servers have in common.
+     *
+     * @param silent roles that commit no application data, so that their {@code synchronous_commit}
+     *     is ignored; at least one
      */
     private NodeFitness read(
             Session session,
@@ -155,7 +165,10 @@ public final class FitnessReader {
         return new NodeFitness.Grants(facts.schemaReady(), needed, useful);
     }
 
-    /** Whoever has a loopback address calls others there from the first of them. */
+    /**
+     * Returns the address from which a server connects to others. A server on any loopback address
+     * connects from the default loopback address.
+     */
     private static InetAddress source(@Nullable String own) {
         InetAddress address =
                 own == null ? InetAddress.getLoopbackAddress() : InetAddress.ofLiteral(own);
@@ -178,7 +191,7 @@ public final class FitnessReader {
         return logins;
     }
 
-    /** What a column says, row by row, where it says something. */
+    /** Returns the non-null values of a column. */
     private static List<String> all(Rows rows, String column) {
         List<String> all = new ArrayList<>();
         for (int row = 0; row < rows.size(); row++) {

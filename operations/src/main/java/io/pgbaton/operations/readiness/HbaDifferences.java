@@ -24,16 +24,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logins that a standby's {@code pg_hba.conf} and {@code pg_ident.conf} treat differently from the
- * primary's. The effect of the files is compared, not their text: both decide on the same
- * connection attempts, one for each combination of role, database, address range and transport that
- * their lines distinguish. Pure.
+ * Finds logins that a standby's {@code pg_hba.conf} and {@code pg_ident.conf} treat differently
+ * from the primary's. The effect of the files is compared, not their text: both are evaluated for
+ * the same connection attempts, one for each combination of role, database, address range and
+ * transport that their lines distinguish. Performs no I/O.
  */
 final class HbaDifferences {
 
     private static final String NAME = "pg_hba.conf";
 
-    /** How the standby treats attempts that one line of the primary decides. */
+    /**
+     * The ways in which the standby can treat a connection attempt differently from the primary's
+     * matching line.
+     */
     private enum Change {
         REFUSED(
                 "its pg_hba.conf would refuse %s, which the primary accepts (%s): after a failover these clients could not log in; add the line there, and reload"),
@@ -53,7 +56,10 @@ final class HbaDifferences {
 
     private record Subject(Rule line, Change change) {}
 
-    /** The attempts that one line decides and the standby treats differently in one way. */
+    /**
+     * The connection attempts that match one line on the primary and that the standby treats
+     * differently in the same way.
+     */
     private static final class Affected {
         private final SortedSet<String> roles = new TreeSet<>();
         private final SortedSet<String> databases = new TreeSet<>();
@@ -86,7 +92,10 @@ final class HbaDifferences {
     }
 
     /**
-     * @param replicationRole the role that standbys stream with; {@link Readiness} checks its lines
+     * Compares the authentication files of the pair, and records the differences in it.
+     *
+     * @param replicationRole the role that standbys use for replication; {@link Readiness} checks
+     *     its lines
      * @param nodes the addresses of all nodes
      */
     static void compare(NodePair pair, String replicationRole, Set<InetAddress> nodes) {
@@ -130,7 +139,7 @@ final class HbaDifferences {
                 .forEach(this::connected);
     }
 
-    /** Groups of names that no line of either file distinguishes. */
+    /** Groups role or database names that no line of either file distinguishes. */
     private Collection<List<String>> alike(List<String> names, BiPredicate<Rule, String> covers) {
         return names.stream()
                 .collect(
@@ -171,12 +180,16 @@ final class HbaDifferences {
                 (change == Change.REFUSED && servesClients(origin) ? lost : kept).add(line);
             }
         }
-        // A line that the standby only narrows to fewer addresses may well cover every client.
+        // // If the standby only narrows a line to fewer addresses, it may still cover every
+        // client.
         lost.removeAll(kept);
         lost.forEach(line -> affect(line, Change.REFUSED, roles, databases).outage |= !replication);
     }
 
-    /** A client that is connected now is an outage, however narrow the difference. */
+    /**
+     * Records an outage if the standby would refuse a client that is connected now, however small
+     * the difference.
+     */
     private void connected(NodeProfile.Client client) {
         Lines lines = lines(client.role(), client.database());
         ClientOrigin origin = new ClientOrigin.Ip(client.address());
@@ -191,7 +204,10 @@ final class HbaDifferences {
         }
     }
 
-    /** TLS is left out where a node has it off, which is reported by itself. */
+    /**
+     * Returns the transports to test for an origin. TLS is omitted if either node has it off, which
+     * is reported separately.
+     */
     private List<Transport> transports(ClientOrigin origin) {
         if (origin instanceof ClientOrigin.Socket) {
             return List.of(Transport.SOCKET);
@@ -206,7 +222,10 @@ final class HbaDifferences {
         return transports;
     }
 
-    /** Null: the standby treats the attempt as this line of the primary does. */
+    /**
+     * Returns how the standby treats a connection attempt differently from the primary's line, or
+     * null if it treats it the same.
+     */
     private @Nullable Change change(
             Rule line, List<Rule> lines, ClientOrigin origin, Transport transport) {
         Rule there = deciding(lines, origin, transport);
@@ -235,7 +254,10 @@ final class HbaDifferences {
         return open ? Change.UNKNOWN : Change.REFUSED;
     }
 
-    /** Whether the line is for one of the two nodes, and the standby has it for the other one. */
+    /**
+     * Returns whether the line is for one of the two nodes, and the standby has a corresponding
+     * line for the other node.
+     */
     private boolean isForPeer(
             Rule line, List<Rule> lines, ClientOrigin origin, Transport transport) {
         if (!(origin instanceof ClientOrigin.Ip(InetAddress address)) || !isForOneHost(line)) {
@@ -253,7 +275,9 @@ final class HbaDifferences {
                 .anyMatch(rule -> rule != null && !rule.rejects());
     }
 
-    /** Whether the line is for a single host that is not a node, such as a backup server. */
+    /**
+     * Returns whether the line is for a single host that is not a node, such as a backup server.
+     */
     private boolean isForAnotherHost(Rule line) {
         return isForOneHost(line) && nodes.stream().noneMatch(node -> line.from(node) == Match.YES);
     }
@@ -263,7 +287,8 @@ final class HbaDifferences {
     }
 
     /**
-     * Lines for the server's own host are mostly for administrators, unless all nodes are on it.
+     * Returns whether applications are likely to connect from the origin. Local connections are
+     * mostly administrators', unless all nodes run on one host.
      */
     private boolean servesClients(ClientOrigin origin) {
         return !origin.isLocal()

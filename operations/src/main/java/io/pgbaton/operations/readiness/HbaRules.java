@@ -7,17 +7,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's {@code pg_hba.conf}, as {@code pg_hba_file_rules} shows it. Pure.
+ * A server's {@code pg_hba.conf}, as shown by {@code pg_hba_file_rules}. Performs no I/O.
  *
- * @param rules in the file's order; groups and patterns are resolved to the names that they match
- * @param encrypts whether the server takes encrypted connections at all
+ * @param rules the lines in file order, with groups and regular expressions resolved to the names
+ *     that they match
+ * @param encrypts whether the server accepts TLS connections at all
  */
 public record HbaRules(List<Rule> rules, boolean encrypts) {
 
-    /** What a rule matches everybody by. */
+    /** The keyword that matches every role, database or address. */
     static final String ALL = "all";
 
-    /** In place of a database: a physical replication connection. */
+    /** The database keyword for physical replication connections. */
     static final String REPLICATION = "replication";
 
     public HbaRules {
@@ -25,14 +26,14 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
     }
 
     /**
-     * One line.
+     * One line of {@code pg_hba.conf}.
      *
      * @param type {@code host}, {@code hostssl} and so on
-     * @param address an address or a word; null for local connections
-     * @param netmask null where the address is a word
-     * @param method {@code reject} or how one logs in
+     * @param address an IP address, host name or keyword; null for local connections
+     * @param netmask the netmask; null unless the address is an IP address
+     * @param method the authentication method, or {@code reject}
      * @param options the method's options, which may contain a password
-     * @param place its file and line number
+     * @param place the file name and line number
      */
     public record Rule(
             String type,
@@ -54,7 +55,10 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
             return method.equals("reject");
         }
 
-        /** Whether both lines have the same effect, wherever they are in their files. */
+        /**
+         * Returns whether both lines have the same effect, regardless of their positions in their
+         * files.
+         */
         boolean sameAs(Rule other) {
             return equals(
                     new Rule(
@@ -76,7 +80,10 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
                     : Match.NO;
         }
 
-        /** The keyword for all databases does not include replication connections. */
+        /**
+         * Returns whether the line matches the database. The keyword {@code all} does not match
+         * replication connections.
+         */
         boolean covers(String database, String user) {
             return databases.contains(database)
                     || (!database.equals(REPLICATION)
@@ -84,7 +91,10 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
                                     || (database.equals(user) && isForOwnDatabase())));
         }
 
-        /** Of {@code samerole}, only the database with the role's own name is considered. */
+        /**
+         * Returns whether the line matches the database named after the role. For {@code samerole},
+         * only that database is considered.
+         */
         boolean isForOwnDatabase() {
             return databases.contains("sameuser") || databases.contains("samerole");
         }
@@ -130,14 +140,17 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
         }
     }
 
-    /** {@code MAYBE}: the line has a host name, {@code samenet} or {@code samehost}. */
+    /**
+     * The result of matching an address against a line. {@code MAYBE} means that the line has a
+     * host name, {@code samenet} or {@code samehost}.
+     */
     enum Match {
         YES,
         MAYBE,
         NO
     }
 
-    /** How a client is connected. */
+    /** The kind of connection that a client uses. */
     enum Transport {
         SOCKET,
         PLAIN,
@@ -145,13 +158,13 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
         GSS
     }
 
-    /** Whether somebody is let in. */
+    /** The result of evaluating {@code pg_hba.conf} for a connection attempt. */
     public enum Access {
         YES,
         NO,
         /**
-         * Only the server can tell: it looks a host's name up, or goes by the networks that it is
-         * in ({@code samenet}).
+         * The result depends on a host name lookup or on the server's own networks ({@code
+         * samenet}), so only the server can determine it.
          */
         UNKNOWN;
 
@@ -164,15 +177,17 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
     }
 
     /**
-     * Whether a standby may follow: a role that streams from this address.
+     * Returns whether a role may open a replication connection from the given address.
      *
-     * @param mode its {@code sslmode}
+     * @param mode the client's {@code sslmode}
      */
     public Access letFollow(String user, InetAddress from, String mode) {
         return let(REPLICATION, user, from, mode);
     }
 
-    /** Whether the same role may look into a database, as pg_rewind does. */
+    /**
+     * Returns whether a role may connect to a database from the given address, as pg_rewind does.
+     */
     public Access let(String database, String user, InetAddress from, String mode) {
         boolean plain = Set.of("disable", "allow", "prefer").contains(mode);
         Access encrypted =
@@ -180,7 +195,10 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
         return plain ? encrypted.or(lets(database, user, from, false)) : encrypted;
     }
 
-    /** Whether no TCP connection of this role to this database is accepted, from any address. */
+    /**
+     * Returns whether every TCP connection of the role to the database is refused, from any
+     * address.
+     */
     boolean refusesEverywhere(String database, String user) {
         Set<Transport> rejected = new HashSet<>();
         for (Rule rule : rules) {
@@ -199,7 +217,10 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
         return true;
     }
 
-    /** The first line that fits decides; one that may fit leaves open what the next ones say. */
+    /**
+     * Evaluates the lines in order. The first matching line decides; an earlier line that only may
+     * match makes the result unknown if it disagrees.
+     */
     private Access lets(String database, String user, InetAddress from, boolean encrypted) {
         boolean mayLet = false;
         boolean mayReject = false;

@@ -4,28 +4,36 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a server can run out of, so that it lets nobody in any more, or takes no writes.
+ * The remaining amounts of the resources whose exhaustion stops a server from accepting connections
+ * or writes.
  *
- * @param connections how many more clients without special rights may connect
- * @param senders how many more standbys, backups and other consumers of WAL may
- * @param ids how many transactions it still has ids for; {@link #PLENTY} on a standby
- * @param database the one that they are used up in first
+ * @param connections how many more unprivileged clients can connect
+ * @param senders how many more standbys, backups and other WAL consumers can connect
+ * @param ids how many transaction IDs remain before wraparound; the value of {@link #PLENTY} on a
+ *     standby
+ * @param database the database that is closest to wraparound
  */
 public record Headroom(long connections, long senders, long ids, String database) {
 
-    /** Of a server that cannot be asked now. */
+    /** Unlimited headroom, assumed for a server that cannot be queried now. */
     public static final Headroom PLENTY =
             new Headroom(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, "");
 
-    /** VACUUM has hurried since vacuum_failsafe_age, of 1.6 billion, and did not help. */
+    /**
+     * The number of remaining transaction IDs below which a warning is raised. By then VACUUM's
+     * failsafe, which starts at vacuum_failsafe_age (1.6 billion), has not helped.
+     */
     private static final long FEW_IDS = 500_000_000;
 
-    /** From here on the server itself warns of each transaction (PostgreSQL, varsup.c). */
+    /**
+     * The number of remaining transaction IDs below which the server itself warns on every
+     * transaction (PostgreSQL, varsup.c).
+     */
     private static final long LAST_IDS = 40_000_000;
 
     private static final long MILLION = 1_000_000;
 
-    /** What is to be told of this node. */
+    /** Returns a finding for each resource that the node has used up or is about to. */
     List<Defect> defects(String node) {
         List<Defect> found = new ArrayList<>();
         if (connections <= 0) {

@@ -5,12 +5,12 @@ import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import java.time.Duration;
 
-/** Reads {@link Headroom}; changes nothing. */
+/** Reads {@link Headroom} from a server. Changes nothing. */
 public final class HeadroomReader {
 
     /**
-     * A transaction's id is compared with those of 2^31 others (PostgreSQL manual, "Routine
-     * Vacuuming"). The setting {@code reserved_connections} is there from version 16 on.
+     * Computes the headroom. Transaction IDs wrap around at an age of 2^31 (PostgreSQL manual,
+     * "Routine Vacuuming"). The setting {@code reserved_connections} exists from version 16.
      */
     private static final String LEFT =
             """

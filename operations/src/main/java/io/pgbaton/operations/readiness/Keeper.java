@@ -3,22 +3,27 @@ package io.pgbaton.operations.readiness;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.Objects;
 
-/** Who looks after a cluster's servers: the rules are the same, and the cures are in its words. */
+/**
+ * The program that manages a cluster's servers. The readiness rules are shared, but their remedies
+ * use that program's commands.
+ */
 public enum Keeper {
-    /** It changes the nodes by roles of its own, and further rules are about that. */
+    /**
+     * pgbaton, which changes the nodes through its own roles. Additional rules check those roles.
+     */
     PGBATON,
     PATRONI,
-    /** People, or any other program. */
+    /** Any other failover manager, or none. */
     OTHERS;
 
-    /** How a setting is changed on a node, short of the reload or restart. */
+    /** Returns advice on changing a setting on a node, without the reload or restart. */
     String set(String name, String value) {
         return this == PATRONI
                 ? "patronictl edit-config --pg %s=%s".formatted(name, value)
                 : "there, as a superuser: alter system set %s = '%s'".formatted(name, value);
     }
 
-    /** How a setting is changed that needs no restart. */
+    /** Returns advice on changing and reloading a setting that needs no restart. */
     String load(String name, String value) {
         return set(name, value) + (this == PATRONI ? "" : ", then select pg_reload_conf()");
     }
@@ -30,7 +35,7 @@ public enum Keeper {
         return spec.restart() == null ? "restart its PostgreSQL" : "pgbaton restart --node " + node;
     }
 
-    /** How a standby gets its data anew. */
+    /** Returns advice on re-cloning a standby. */
     String reclone(ClusterSpec spec, String standby) {
         return switch (this) {
             case PGBATON ->
@@ -40,7 +45,7 @@ public enum Keeper {
         };
     }
 
-    /** How a node is kept from ever being promoted. */
+    /** Returns advice on excluding a node from promotion. */
     String neverPromote() {
         return switch (this) {
             case PGBATON -> "write promotable: false";

@@ -5,15 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What keeps a server from removing its WAL. Sizes in bytes.
+ * A server's WAL retention: the size of its WAL, and the slots and archiving failures that prevent
+ * its removal. Sizes are in bytes.
  *
- * @param size of its pg_wal; below zero: the control role may not look there
- * @param slots its replication slots, but for those that are synchronised from a primary
- * @param unarchived since when no segment could be archived; null: archiving works, or is off
+ * @param size the size of pg_wal; negative if the control role may not list it
+ * @param slots the server's replication slots, except those that are synchronized from a primary
+ * @param unarchived the time since which no segment could be archived; null if archiving works or
+ *     is off
  */
 public record KeptWal(long size, List<Slot> slots, @Nullable Instant unarchived) {
 
-    /** Of a server that cannot be asked now. */
+    /** The value for a server that cannot be queried now. */
     public static final KeptWal UNKNOWN = new KeptWal(-1, List.of(), null);
 
     public KeptWal {
@@ -23,11 +25,12 @@ public record KeptWal(long size, List<Slot> slots, @Nullable Instant unarchived)
     /**
      * A replication slot.
      *
-     * @param kept what is kept for it
-     * @param idleSince when its consumer was there last; null: it is there, or nobody knows
-     * @param status {@code wal_status} of pg_replication_slots; empty: nothing is reserved
-     * @param invalidation its {@code invalidation_reason}; null: it is valid, or the server is
-     *     older than version 17
+     * @param kept the amount of WAL retained for the slot
+     * @param idleSince when its consumer was last connected; null if it is connected or the time is
+     *     unknown
+     * @param status {@code wal_status} of pg_replication_slots; empty if no WAL is reserved
+     * @param invalidation its {@code invalidation_reason}; null if the slot is valid, or the server
+     *     is older than version 17
      */
     public record Slot(
             String name,

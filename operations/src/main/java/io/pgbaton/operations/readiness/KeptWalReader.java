@@ -10,12 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@link KeptWal}; changes nothing. */
+/** Reads {@link KeptWal} from a server. Changes nothing. */
 public final class KeptWalReader {
 
     /**
-     * Those that are synchronised from a primary are kept by its consumers. Columns that came with
-     * version 17 are read by name.
+     * Lists the replication slots, except synchronized ones, whose retention depends on the
+     * primary's consumers. Columns added in version 17 are read through JSON, so that the query
+     * also runs on older versions.
      */
     private static final String SLOTS =
             """

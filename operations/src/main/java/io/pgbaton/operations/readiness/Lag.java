@@ -1,10 +1,11 @@
 package io.pgbaton.operations.readiness;
 
-/** How far behind a standby may be, and still take over at once. */
+/** The replication lag up to which a standby can take over immediately. */
 public final class Lag {
     /**
-     * What a candidate may have to receive, and to replay, at most, while clients wait: a standby
-     * replays some 250 MB a second, and all of a switchover up to its choice has two.
+     * The maximum WAL, in bytes, that a candidate may still have to receive, and to replay, while
+     * clients wait. A standby replays about 250 MB per second, and a switchover has two seconds in
+     * total until it chooses the candidate.
      */
     public static final long MOST = 16L << 20;
 

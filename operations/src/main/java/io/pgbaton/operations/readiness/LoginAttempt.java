@@ -4,23 +4,25 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.stream.Collectors;
 
 /**
- * The result of one node's login at another as the replication role.
+ * The result of one node's attempt to log in to another node as the replication role.
  *
- * @param detail libpq's error, or why nothing was tried; empty on success
+ * @param detail libpq's error, or why the login was not attempted; empty on success
  */
 public record LoginAttempt(String from, String to, Result result, String detail) {
 
-    /** How far it got. */
+    /** The outcome of a replication login test. */
     public enum Result {
         SUCCEEDED,
         /** The node could not stream from the other one. */
         FAILED,
-        /** It could stream, but not connect to database postgres, as pg_rewind does. */
+        /**
+         * The node could stream, but could not connect to database postgres, which pg_rewind needs.
+         */
         NO_REWIND,
         UNTESTED
     }
 
-    /** libpq's error in one line, without the address, which differs for each node. */
+    /** Returns libpq's error as one line, without the address, which differs for each node. */
     String cause() {
         return detail.lines()
                 .filter(
@@ -37,7 +39,8 @@ public record LoginAttempt(String from, String to, Result result, String detail)
     }
 
     /**
-     * What to do about a failure. libpq's messages may be translated; then the advice is general.
+     * Returns the remedy for a failed login. If libpq's message is translated, the advice is
+     * generic.
      */
     String remedy(ClusterSpec.Replication role) {
         if (detail.contains("password authentication failed")) {
@@ -63,7 +66,7 @@ public record LoginAttempt(String from, String to, Result result, String detail)
                 .formatted(role.passFile());
     }
 
-    /** A failure, as a clause about the node that tried. */
+    /** Describes a failed login, as a clause that follows the name of the connecting node. */
     public String failure(ClusterSpec.Replication role) {
         return "cannot log in to %s as the replication role %s (%s): %s"
                 .formatted(to, role.user(), cause(), remedy(role));

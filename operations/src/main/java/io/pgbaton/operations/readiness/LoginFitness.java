@@ -11,15 +11,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether pgbaton's roles will be let in when the write role moves. The connections that stand
- * outlive what would refuse new ones, and a move needs new ones on every node. Pure.
+ * Checks whether pgbaton's roles will be able to log in during a failover or switchover. Existing
+ * connections survive changes that would block new ones, and a failover needs new connections to
+ * every node. Performs no I/O.
  */
 final class LoginFitness {
 
-    /** Two that are kept, two that are opened beside them, and as many of a successor. */
+    /**
+     * The connections that deciders may need on one node: two persistent ones, two opened alongside
+     * them, and as many again for a successor.
+     */
     private static final int OF_DECIDERS = 8;
 
-    /** Time enough to find out who uses a password. */
+    /**
+     * How long before a password expires to warn, leaving enough time to find out where it is used.
+     */
     private static final Duration RENEWAL = Duration.ofDays(14);
 
     private LoginFitness() {}
@@ -77,7 +83,10 @@ final class LoginFitness {
         return found;
     }
 
-    /** Streams that are running outlive the loss of the attribute. */
+    /**
+     * Reports a replication role that lacks the REPLICATION attribute. Running streams survive its
+     * removal, so the problem would otherwise go unnoticed.
+     */
     static Optional<Defect> withoutReplication(
             ClusterSpec spec, String node, NodeProfile.Authentication logins) {
         String role = spec.credentials().replication().user();
@@ -96,7 +105,7 @@ final class LoginFitness {
         if (role == null) {
             return OF_DECIDERS + monitors;
         }
-        // A standby's broken connection may be there for a while beside the new one.
+        // // A standby's broken connection may linger for a while alongside its new one.
         int standbys = 2 * (spec.nodes().size() - 1);
         return (role.equals(roles.control().user()) ? OF_DECIDERS : 0)
                 + (role.equals(roles.monitor().user()) ? monitors : 0)

@@ -6,20 +6,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a failover will need of a node, as the node says it while all is well.
+ * The facts about a node that a failover depends on, read from the node while the cluster is
+ * healthy.
  *
- * @param address where it connects from when it follows another
+ * @param address the address from which it connects when it streams from another node
  * @param inRecovery whether it is a standby now
- * @param grants those that are missing
- * @param rewindable whether pg_rewind can bring it back
- * @param settings as they are, and as its next start takes them
- * @param hba who is let in; null where the control role may not read that
- * @param weak whose commits are promised less than others', {@code role app: off} for example
- * @param logins how pgbaton's roles are let in
- * @param wal what it cannot remove
- * @param headroom what it may run out of
- * @param certifiedUntil when its certificate ends; null where it has shown none
- * @param profile what is compared between the primary and its standbys
+ * @param grants the grants that are missing
+ * @param rewindable whether its settings allow pg_rewind
+ * @param settings its current settings, and those that its next start would use
+ * @param hba its pg_hba.conf; null if the control role may not read it
+ * @param weak the roles and databases whose {@code synchronous_commit} does not wait for standbys,
+ *     such as {@code role app}
+ * @param logins the login restrictions on pgbaton's roles
+ * @param wal the WAL that it cannot remove
+ * @param headroom its remaining connections, WAL senders and transaction IDs
+ * @param certifiedUntil when its TLS certificate expires; null if it presented none
+ * @param profile the properties that are compared between the primary and its standbys
  */
 public record NodeFitness(
         InetAddress address,
@@ -40,11 +42,11 @@ public record NodeFitness(
     }
 
     /**
-     * What {@code grants.sql} gives, as statements, and is missing.
+     * The statements of {@code grants.sql} that are missing on a node.
      *
-     * @param made whether all tables and functions that the script makes are there
-     * @param needed without which no failover can change the node
-     * @param useful without which something else fails
+     * @param made whether all tables and functions that the script creates exist
+     * @param needed missing grants without which a failover cannot change the node
+     * @param useful missing grants without which another feature fails
      */
     public record Grants(boolean made, List<String> needed, List<String> useful) {
 
@@ -53,17 +55,17 @@ public record NodeFitness(
             useful = List.copyOf(useful);
         }
 
-        /** Whether a failover can change the node, as far as they go. */
+        /** Returns whether the existing grants allow a failover to change the node. */
         public boolean suffice() {
             return made && needed.isEmpty();
         }
     }
 
     /**
-     * How pgbaton is let in.
+     * The conditions under which pgbaton can log in to a node.
      *
-     * @param all its roles, and the database that they use
-     * @param unendable process ids of superusers' sessions that hold the lock of control sessions
+     * @param all the restrictions on pgbaton's roles, and on the database that they use
+     * @param unendable the process ids of superuser sessions that hold the lock of control sessions
      */
     public record Logins(List<Login> all, List<String> unendable) {
 
@@ -74,15 +76,19 @@ public record NodeFitness(
     }
 
     /**
-     * Who may log in. Connections that stand outlive a change of it.
+     * The login restrictions of a role or database. Changing them does not affect existing
+     * connections.
      *
-     * @param role null: anybody, in the database that pgbaton uses
-     * @param most connections at once; below zero: no limit
-     * @param until when the role's password ends; null: never
+     * @param role the role's name; null for the restrictions of the database that pgbaton uses
+     * @param most the connection limit; negative for no limit
+     * @param until when the role's password expires; null for never
      */
     public record Login(@Nullable String role, boolean may, int most, @Nullable Instant until) {}
 
-    /** What holds while the node does not answer: its WAL grows no more, and nobody wants in. */
+    /**
+     * Returns the facts that remain valid while the node is unreachable. WAL retention and headroom
+     * are reset, because the node then accumulates no WAL and accepts no connections.
+     */
     public NodeFitness away() {
         return new NodeFitness(
                 address,
@@ -100,9 +106,10 @@ public record NodeFitness(
     }
 
     /**
-     * As others know it better than the node itself.
+     * Returns a copy with the client address and pg_hba.conf rules replaced, for callers that know
+     * them better than the node does.
      *
-     * @param rules null: who is let in cannot be told
+     * @param rules the pg_hba.conf rules; null if access cannot be determined
      */
     public NodeFitness from(InetAddress source, @Nullable HbaRules rules) {
         return new NodeFitness(

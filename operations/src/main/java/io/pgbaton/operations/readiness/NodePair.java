@@ -45,9 +45,9 @@ final class NodePair {
     }
 
     /**
-     * Reports a difference, unless it is declared.
+     * Reports a difference, unless it is declared as intended.
      *
-     * @param name by which it can be declared
+     * @param name the name under which the difference can be declared
      * @param outage whether clients would fail, or get wrong results, once the standby is promoted
      */
     void differs(String name, boolean outage, String text) {
@@ -60,7 +60,10 @@ final class NodePair {
         }
     }
 
-    /** Reports what could not be compared, unless a difference there is declared. */
+    /**
+     * Reports something that could not be compared, unless a difference in it is declared as
+     * intended.
+     */
     void unknown(String name, String text) {
         if (!allows(name)) {
             unchecked.add(Defect.weak(standbyName, text));
@@ -71,7 +74,7 @@ final class NodePair {
         return new Readiness(defects, new TreeMap<>(), unchecked);
     }
 
-    /** The first few of any number of names. */
+    /** Lists the first few names, followed by the number of the remaining ones. */
     static String some(Collection<String> names) {
         int more = names.size() - LISTED;
         return names.stream().limit(LISTED).collect(Collectors.joining(", "))

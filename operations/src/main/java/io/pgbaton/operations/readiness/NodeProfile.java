@@ -8,13 +8,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients and durability depend on at one server, and replication does not copy.
+ * The properties of one server that clients and durability depend on, and that replication does not
+ * copy.
  *
- * @param inRecovery whether it is a standby now
- * @param addresses its own, as far as they are known
- * @param settings by lower-case name, the server-wide values; a number is followed by its unit
- * @param customSettings those in its files that no loaded library defines, such as {@code
- *     app.region}; null: the files may not be read
+ * @param inRecovery whether the server is a standby now
+ * @param addresses the server's known IP addresses
+ * @param settings the server-wide values, by lower-case name; a number is followed by its unit
+ * @param customSettings the settings in its files that no loaded library defines, such as {@code
+ *     app.region}; null if the files may not be read
  */
 public record NodeProfile(
         boolean inRecovery,
@@ -26,14 +27,16 @@ public record NodeProfile(
         List<Slot> slots) {
 
     /**
-     * Who may log in.
+     * A server's authentication configuration, and the roles, databases and clients to which it
+     * applies.
      *
-     * @param hba null: it may not be read
-     * @param identMaps by map name, the lines of {@code pg_ident.conf}; null: it may not be read
-     * @param roles those that can log in
-     * @param replicationRoles those of them that may open a replication connection
-     * @param databases those that accept connections, without templates
-     * @param clients the sessions that are open over TCP, without pgbaton's own
+     * @param hba the rules of {@code pg_hba.conf}; null if they may not be read
+     * @param identMaps the lines of {@code pg_ident.conf}, by map name; null if they may not be
+     *     read
+     * @param roles the roles that can log in
+     * @param replicationRoles the login roles that may open a replication connection
+     * @param databases the databases that accept connections, excluding templates
+     * @param clients the open TCP sessions, excluding pgbaton's own
      */
     public record Authentication(
             @Nullable HbaRules hba,
@@ -43,16 +46,16 @@ public record NodeProfile(
             List<String> databases,
             List<Client> clients) {}
 
-    /** One or more open sessions. */
+    /** One or more open sessions with the same role, database, address and use of TLS. */
     public record Client(String role, String database, InetAddress address, boolean tls) {}
 
     /**
-     * What is installed on the host.
+     * The software that is installed on a server's host.
      *
-     * @param extensions by name, the default version; null: unknown
-     * @param libraries names without directory and suffix; null: unknown
+     * @param extensions the default version of each available extension, by name; null if unknown
+     * @param libraries the library names, without directory and suffix; null if unknown
      * @param locales the default collations of the databases
-     * @param collationVersions by {@code collprovider}, the version of the library that sorts
+     * @param collationVersions the version of each collation library, by {@code collprovider}
      */
     public record Software(
             @Nullable Map<String, String> extensions,
@@ -63,9 +66,9 @@ public record NodeProfile(
     /**
      * The default collation of one or more databases.
      *
-     * @param database the first of them
-     * @param recorded the version that their indexes were built with; null: none is recorded
-     * @param actual the version on this host; null: the collation has none
+     * @param database the first of these databases
+     * @param recorded the version that their indexes were built with; null if none is recorded
+     * @param actual the version on this host; null if the collation has none
      * @param installed whether this host has the locale
      */
     public record DatabaseLocale(
@@ -80,7 +83,7 @@ public record NodeProfile(
      *
      * @param plugin its output plugin; null for a physical slot
      * @param failover whether PostgreSQL synchronizes it to standbys
-     * @param synced whether it is such a copy
+     * @param synced whether it is a synchronized copy of a primary's slot
      * @param invalidated whether it can no longer be used
      */
     public record Slot(
@@ -92,12 +95,12 @@ public record NodeProfile(
             boolean synced,
             boolean invalidated) {}
 
-    /** The value of a setting; empty where the server does not have it. */
+    /** Returns the value of a setting, or an empty string if the server does not have it. */
     String setting(String name) {
         return settings.getOrDefault(name, "");
     }
 
-    /** This profile with one more address of the server. */
+    /** Returns a copy of this profile with one more address of the server. */
     public NodeProfile at(InetAddress address) {
         Set<InetAddress> all = new HashSet<>(addresses);
         all.add(address);

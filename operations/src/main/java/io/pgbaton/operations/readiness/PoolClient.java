@@ -4,10 +4,10 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A role whose sessions a pool carries to one database of the primary.
+ * A role that connects through a pool to one database of the primary.
  *
- * @param address the pool's own, as it connects to servers; null: unknown
- * @param tls whether it connects with TLS; null: unknown
+ * @param address the address from which the pool connects to servers; null if unknown
+ * @param tls whether the pool connects with TLS; null if unknown
  */
 public record PoolClient(
         String pool,

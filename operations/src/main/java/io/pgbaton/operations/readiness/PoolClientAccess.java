@@ -16,12 +16,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the primary would accept the application's logins from the pools. pgbaton does not have
- * their passwords, so it evaluates the catalogs and {@code pg_hba.conf}.
+ * Checks whether the primary would accept the application's logins from the pools. pgbaton does not
+ * have the application's passwords, so it evaluates the catalogs and {@code pg_hba.conf}.
  */
 public final class PoolClientAccess {
 
-    /** Null where the catalogs allow the login. A role or database that was dropped has no row. */
+    /**
+     * Finds why the catalogs refuse each login; the column {@code refusal} is null if they allow
+     * it. A dropped role or database has no row.
+     */
     private static final String REFUSALS =
             """
             select rolname, datname, rolvaliduntil < now() as expired,
@@ -49,8 +52,10 @@ public final class PoolClientAccess {
     }
 
     /**
-     * @param session on the primary
-     * @param clients one at least
+     * Returns a finding for each pool client whose new logins the primary would refuse.
+     *
+     * @param session a session on the primary
+     * @param clients the clients to check; at least one
      */
     public List<Defect> read(
             Session session, Duration patience, String node, List<PoolClient> clients)
@@ -75,8 +80,10 @@ public final class PoolClientAccess {
     }
 
     /**
-     * @param byCatalog why the catalogs refuse the login; null: they allow it
-     * @param expired whether the role's password has
+     * Returns a finding if the primary would refuse the client's login.
+     *
+     * @param byCatalog why the catalogs refuse the login; null if they allow it
+     * @param expired whether the role's password has expired
      */
     Optional<Defect> defect(
             String node, PoolClient client, @Nullable String byCatalog, boolean expired) {
@@ -109,8 +116,8 @@ public final class PoolClientAccess {
         InetAddress from = client.address();
         Boolean tls = client.tls();
         String mode = tls == null ? "prefer" : tls ? "require" : "disable";
-        // Behind NAT the primary sees another address. One that it serves is taken for the right
-        // one.
+        // // Behind NAT the primary sees a different address. Trust the pool's address only if the
+        // primary is known to accept it.
         boolean seen =
                 from != null
                         && (primary.clients().stream()
@@ -123,7 +130,9 @@ public final class PoolClientAccess {
                 : hba.refusesEverywhere(client.database(), client.role());
     }
 
-    /** Whether the role has a session in that database, which could be opened again. */
+    /**
+     * Returns whether the role has a session in the database that pg_hba.conf would accept again.
+     */
     private boolean acceptsASession(HbaRules hba, PoolClient client) {
         return primary.clients().stream()
                 .filter(

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a {@link NodeProfile} of PostgreSQL 14 or later; changes nothing. */
+/** Reads a {@link NodeProfile} from a server that runs PostgreSQL 14 or later. Changes nothing. */
 public final class ProfileReader {
 
     private static final String ABOUT =
@@ -21,7 +21,10 @@ public final class ProfileReader {
             """
                     .formatted(SettingsReader.MAY_READ_FILES);
 
-    /** A setting of the session's own role hides the server's, which only the files then show. */
+    /**
+     * Reads the settings to compare, and flags those that the session, its role or its database
+     * overrides. For these, only the configuration files show the server's value.
+     */
     private static final String SETTINGS =
             """
             select lower(name) as name, reset_val as value, boot_val as builtin, vartype, unit,
@@ -36,7 +39,10 @@ public final class ProfileReader {
              where error is null and name is not null order by 1, seqno desc\
             """;
 
-    /** Columns that came with version 17 are read by name. */
+    /**
+     * Lists the replication slots. Columns added in version 17 are read through JSON, so that the
+     * query also runs on older versions.
+     */
     private static final String SLOTS =
             """
             select slot_name, plugin, active, temporary, wal_status = 'lost' as invalidated,
@@ -56,13 +62,16 @@ public final class ProfileReader {
         this.patience = patience;
     }
 
-    /** Opens the transaction that {@link #read} needs, on a session that has none. */
+    /** Opens the transaction that {@link #read} needs, on a session that has none open. */
     public void begin(Session session) throws NodeException {
         session.query("begin read only; set local search_path = pg_catalog, pg_temp", patience);
     }
 
     /**
-     * @param session in a transaction, of a role that may read all settings and statistics
+     * Reads the profile of the session's server.
+     *
+     * @param session a session in an open transaction, whose role may read all settings and
+     *     statistics
      */
     public NodeProfile read(Session session) throws NodeException {
         CatalogQueries queries = new CatalogQueries(session, patience);
@@ -100,7 +109,9 @@ public final class ProfileReader {
                 queries.rows(SLOTS).stream().map(ProfileReader::slot).toList());
     }
 
-    /** One spelling for a value, however a configuration file has it. */
+    /**
+     * Returns the canonical spelling of a setting's value, so that equivalent values compare equal.
+     */
     static String normalized(String value, String type, String unit) {
         String lower = value.strip().toLowerCase(Locale.ROOT);
         return switch (type) {

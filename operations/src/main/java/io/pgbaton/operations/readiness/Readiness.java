@@ -19,22 +19,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What would surprise people at the next failover, found while all is well. Pure.
+ * The problems that would affect the next failover, found while the cluster is healthy. Performs no
+ * I/O.
  *
- * @param defects the worst first
- * @param unknown by node, what only a move of the write role to it would show
- * @param unchecked what else could not be checked, and why; each text begins with "whether"
+ * @param defects the problems found, most severe first
+ * @param unknown what only promoting a node would reveal, by node name
+ * @param unchecked anything else that could not be checked, and why; each text begins with
+ *     "whether"
  */
 public record Readiness(
         List<Defect> defects, SortedMap<String, String> unknown, List<Defect> unchecked) {
 
-    /** Nothing is known to be wrong. */
+    /** The result with no known problems. */
     public static final Readiness GOOD = new Readiness(List.of());
 
-    /** Past this the standbys notice a silent primary later than the monitors. */
+    /**
+     * The WAL sender or receiver timeout above which standbys notice an unresponsive primary later
+     * than the health-monitors do.
+     */
     private static final Duration LATE = Duration.ofSeconds(10);
 
-    /** Time enough to have a certificate signed. */
+    /**
+     * How long before a certificate expires to warn, leaving enough time to have a new one signed.
+     */
     private static final Duration RENEWAL = Duration.ofDays(14);
 
     public Readiness {
@@ -46,17 +53,17 @@ public record Readiness(
         unchecked = List.copyOf(unchecked);
     }
 
-    /** With nothing that is unknown. */
+    /** Creates a result in which nothing is unknown or unchecked. */
     public Readiness(List<Defect> defects) {
         this(defects, new TreeMap<>());
     }
 
-    /** Where everything else could be checked. */
+    /** Creates a result with no {@code unchecked} entries. */
     public Readiness(List<Defect> defects, SortedMap<String, String> unknown) {
         this(defects, unknown, List.of());
     }
 
-    /** The findings of both. */
+    /** Returns the combined findings of this result and another. */
     public Readiness and(Readiness other) {
         SortedMap<String, String> open = new TreeMap<>(other.unknown);
         open.putAll(unknown);
@@ -67,11 +74,11 @@ public record Readiness(
     }
 
     /**
-     * Judges.
+     * Applies the readiness rules to a cluster that pgbaton manages.
      *
-     * @param nodes those that could be asked
-     * @param tried what was found when something was tried on a node
-     * @param now by which certificates end
+     * @param nodes the facts of each node that could be queried
+     * @param tried the problems found by testing operations on the nodes
+     * @param now the time against which expiry dates are checked
      */
     public static Readiness of(
             ClusterSpec spec,
@@ -81,7 +88,7 @@ public record Readiness(
         return of(Keeper.PGBATON, spec, nodes, tried, now);
     }
 
-    /** The same, whoever looks after the cluster. */
+    /** Applies the readiness rules to a cluster that is run by the given manager. */
     public static Readiness of(
             Keeper keeper,
             ClusterSpec spec,
@@ -143,7 +150,7 @@ public record Readiness(
         return new Readiness(found, unknown);
     }
 
-    /** What can be said of a server whose settings Patroni looks after. */
+    /** Applies the single-server readiness rules to a server whose settings Patroni manages. */
     public static List<Defect> ofServer(
             ClusterSpec spec,
             String node,
@@ -163,7 +170,7 @@ public record Readiness(
     }
 
     /**
-     * Defects that take effect while the node is the primary.
+     * Returns the problems that take effect while the node is the primary.
      *
      * @param synchronous whether the cluster relies on synchronous replication
      */
@@ -189,7 +196,10 @@ public record Readiness(
         return found;
     }
 
-    /** Whom it would not let follow, or be rebuilt from it, once it is the primary. */
+    /**
+     * Reports the nodes that this node's pg_hba.conf would prevent from streaming or rewinding once
+     * it is the primary.
+     */
     private static List<Defect> shut(
             Keeper keeper,
             ClusterSpec spec,
@@ -220,8 +230,8 @@ public record Readiness(
                     }
                     HbaRules.Access follows = hba.letFollow(role.user(), of.address(), mode);
                     if (follows == HbaRules.Access.NO) {
-                        // Only pgbaton moves the role on request, when the old primary has to
-                        // follow at once.
+                        // // Only pgbaton performs switchovers, after which the old primary must
+                        // stream immediately.
                         (of.inRecovery() || keeper == Keeper.PGBATON ? following : returning)
                                 .add(from);
                     } else if (keeper == Keeper.PGBATON
@@ -264,7 +274,9 @@ public record Readiness(
         return found;
     }
 
-    /** What only its own way to notice a death, and to fail over, needs. */
+    /**
+     * Checks the grants and timeouts that only pgbaton's own failure detection and failover need.
+     */
     private static List<Defect> forPgbaton(String node, NodeFitness fitness) {
         List<Defect> found = new ArrayList<>();
         NodeFitness.Grants grants = fitness.grants();
@@ -295,7 +307,10 @@ public record Readiness(
         return found;
     }
 
-    /** Excluding the last promotable standby would make a failover impossible. */
+    /**
+     * Returns the remedy for a promotable standby with a replay delay. Advises excluding it from
+     * promotion only if another promotable standby remains.
+     */
     private static String delayRemedy(
             Keeper keeper, ClusterSpec spec, Map<String, NodeFitness> nodes) {
         boolean another =
@@ -352,12 +367,12 @@ public record Readiness(
                 + String.join("; ", grants);
     }
 
-    /** Whether clients suffer now, or the next failover may be impossible. */
+    /** Returns whether clients are affected now, or the next failover may be impossible. */
     public boolean isCritical() {
         return defects.stream().anyMatch(found -> found.weight() != Defect.Weight.WEAK);
     }
 
-    /** Why the write role must not be moved to this node. */
+    /** Returns the reasons why the node must not be promoted, if there are any. */
     public Optional<String> against(String node) {
         return joined(
                 defects.stream()
@@ -366,7 +381,10 @@ public record Readiness(
                         .toList());
     }
 
-    /** Node to why it cannot be changed, as each move has to. */
+    /**
+     * Returns, by node name, why pgbaton cannot change a node, as every failover or switchover
+     * must.
+     */
     public SortedMap<String, String> stuck() {
         SortedMap<String, String> stuck = new TreeMap<>();
         defects.stream()
@@ -381,7 +399,7 @@ public record Readiness(
                 : Optional.of(defects.stream().map(Defect::text).collect(Collectors.joining("; ")));
     }
 
-    /** All of it, each a clause for people; what several nodes have in common is said once. */
+    /** Returns one message for each problem. A problem that several nodes share is listed once. */
     public List<String> told() {
         Map<String, List<String>> nodes = new LinkedHashMap<>();
         defects.forEach(

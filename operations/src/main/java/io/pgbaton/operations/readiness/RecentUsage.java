@@ -13,15 +13,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what a managed cluster's databases use, and keeps each answer for a minute: the checks
- * repeat every few seconds while an alert is firing. Thread-safe.
+ * Reads the {@link DatabaseUsage} of a managed cluster's databases, and caches each result for a
+ * minute, because the checks repeat every few seconds while an alert is firing. Thread-safe.
  */
 public final class RecentUsage implements DatabaseUsage.Source {
 
     private static final Duration KEPT = Duration.ofMinutes(1);
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    /** One of both is null. */
+    /** A cached result. Exactly one of {@code usage} and {@code refusal} is null. */
     private record Answer(
             long at, @Nullable DatabaseUsage usage, @Nullable NodeException refusal) {}
 
@@ -31,6 +31,8 @@ public final class RecentUsage implements DatabaseUsage.Source {
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
 
     /**
+     * Creates an empty cache for one cluster.
+     *
      * @param nanos a monotonic clock
      */
     public RecentUsage(NodeDialer dialer, ClusterSpec spec, LongSupplier nanos) {
@@ -50,7 +52,7 @@ public final class RecentUsage implements DatabaseUsage.Source {
         return usage;
     }
 
-    /** Has the next questions answered by the server. */
+    /** Clears the cache, so that the next calls query the server. */
     public void forget() {
         answers.clear();
     }

@@ -16,21 +16,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a node log in at others as a standby would, with its own password file, certificates and
- * route (docs/decisions/0111). The connection is a separate one, so a stream that is running is not
- * touched.
+ * Makes a node log in to other nodes as a standby would, with its own password file, certificates
+ * and network route (docs/decisions/0111). The test uses a separate connection, so a running stream
+ * is not affected.
  */
 public final class ReplicationLoginProbe {
 
     private static final String GRANTED =
             "select has_function_privilege(to_regprocedure('pgbaton.test_replication_login(name, text)'), 'execute')";
 
-    /** A WAL receiver looks its password up under this database name (libpqwalreceiver.c). */
+    /**
+     * The parameters of a replication connection. A WAL receiver looks up its password under this
+     * database name (libpqwalreceiver.c).
+     */
     private static final String STREAM = " dbname=replication replication=true";
 
     private static final String REWIND = " dbname=postgres";
 
-    /** As long as a standby waits; dblink ignores connect_timeout. */
+    /**
+     * Limits a login to the time that a standby would wait. A statement timeout is needed because
+     * dblink ignores connect_timeout.
+     */
     private static final String TIMEOUT = "set statement_timeout = '2s'";
 
     private static final String CANCELED = "57014";
@@ -46,7 +52,9 @@ public final class ReplicationLoginProbe {
         this.spec = spec;
     }
 
-    /** One result for each of the targets, which are tried one after the other. */
+    /**
+     * Tests the login from the source node to each target in turn, and returns one result for each.
+     */
     public List<LoginAttempt> from(String source, List<String> targets) {
         List<LoginAttempt> attempts = new ArrayList<>();
         String untested = "the current grants.sql has not been run";
@@ -81,7 +89,10 @@ public final class ReplicationLoginProbe {
                 : new LoginAttempt(source, target, Result.NO_REWIND, error);
     }
 
-    /** Null on success. One time-out may be a busy host, so the login is tried twice. */
+    /**
+     * Returns the login's error, or null on success. Retries once after a timeout, which may only
+     * mean that the host was busy.
+     */
     private @Nullable String error(Session session, String conninfo) throws NodeException {
         String sql =
                 "select pgbaton.test_replication_login(%s, %s)"

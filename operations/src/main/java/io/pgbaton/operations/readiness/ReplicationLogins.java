@@ -12,20 +12,21 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Whether each node can log in at every node that is, or may become, the primary. Pure.
+ * The results of testing whether each node can log in to every node that is, or may become, the
+ * primary. Performs no I/O.
  *
- * @param attempts one for each pair of nodes that answered
+ * @param attempts one attempt for each pair of nodes that responded
  */
 public record ReplicationLogins(List<LoginAttempt> attempts) {
 
-    /** Before anything was tried. */
+    /** The empty result, used before any login has been tested. */
     public static final ReplicationLogins NONE = new ReplicationLogins(List.of());
 
     public ReplicationLogins {
         attempts = List.copyOf(attempts);
     }
 
-    /** Adds the results to what the nodes' catalogs and files show. */
+    /** Adds the login results to the findings from the nodes' catalogs and configuration files. */
     public Readiness addTo(Readiness found, ClusterSpec spec) {
         ClusterSpec.Replication role = spec.credentials().replication();
         List<Defect> defects = new ArrayList<>(found.defects());
@@ -38,7 +39,8 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
                                     .forEach(alike -> defect(alike, spec).ifPresent(defects::add));
                             if (all.size() == spec.nodes().size() - 1
                                     && all.stream().noneMatch(ReplicationLogins::isUntested)) {
-                                // The logins have shown what its pg_hba.conf left open.
+                                // // The login tests have settled what the target's pg_hba.conf
+                                // left unknown.
                                 unknown.remove(target);
                             }
                             untested(List.of(target))
@@ -52,7 +54,9 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
         return new Readiness(defects, unknown, found.unchecked());
     }
 
-    /** Why a login at one of these nodes was not tested; empty if all were. */
+    /**
+     * Returns why a login to one of the given nodes was not tested, or empty if all were tested.
+     */
     public Optional<String> untested(Collection<String> targets) {
         return attempts.stream()
                 .filter(attempt -> isUntested(attempt) && targets.contains(attempt.to()))
@@ -64,7 +68,10 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
         return attempt.result() == LoginAttempt.Result.UNTESTED;
     }
 
-    /** Of attempts at one node with the same result. */
+    /**
+     * Returns one finding for a group of attempts with the same target and result, unless they
+     * succeeded or were not tested.
+     */
     private static Optional<Defect> defect(List<LoginAttempt> alike, ClusterSpec spec) {
         ClusterSpec.Replication role = spec.credentials().replication();
         LoginAttempt first = alike.getFirst();

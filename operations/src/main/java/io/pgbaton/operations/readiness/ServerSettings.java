@@ -11,16 +11,20 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A server's settings, as they are in force and as its next start takes them from its files.
+ * A server's settings: their current values, and the values that its next start would read from its
+ * files.
  *
- * @param byName those that matter when the role moves, and those that wait for a restart
- * @param flaws what the server refuses in its files; it does not start with any of it
- * @param reloads whether a reload takes anything at all from the files
+ * @param byName the settings that matter for a failover, and those that are pending a restart
+ * @param flaws the errors in the configuration files, any of which would prevent a start
+ * @param reloads whether a reload applies anything at all from the files
  */
 public record ServerSettings(
         SortedMap<String, Setting> byName, List<String> flaws, boolean reloads) {
 
-    /** What a failover writes: no other source may go before the files. */
+    /**
+     * The settings that a failover writes. No other source may take precedence over the
+     * configuration files for these.
+     */
     static final List<String> WRITTEN =
             List.of(
                     "synchronous_standby_names",
@@ -29,7 +33,9 @@ public record ServerSettings(
                     "restore_command",
                     "default_transaction_read_only");
 
-    /** Where a recovery is to end: whoever follows a primary has none. */
+    /**
+     * The recovery target settings, none of which may be set on a standby that follows a primary.
+     */
     static final List<String> TARGETS =
             List.of(
                     "recovery_target",
@@ -38,7 +44,10 @@ public record ServerSettings(
                     "recovery_target_time",
                     "recovery_target_xid");
 
-    /** A standby must not have less than its primary (PostgreSQL manual, "Hot Standby"). */
+    /**
+     * The settings that must not be lower on a standby than on its primary (PostgreSQL manual, "Hot
+     * Standby").
+     */
     static final List<String> LIMITS =
             List.of(
                     "max_connections",
@@ -47,10 +56,13 @@ public record ServerSettings(
                     "max_prepared_transactions",
                     "max_locks_per_transaction");
 
-    /** Exists from PostgreSQL 18 on; in seconds. */
+    /**
+     * The name of the timeout for idle replication slots, which exists from PostgreSQL 18 and is in
+     * seconds.
+     */
     static final String IDLE_SLOTS = "idle_replication_slot_timeout";
 
-    /** All names that are looked at. */
+    /** The names of all settings that the readiness rules check. */
     public static final List<String> NAMES =
             Stream.of(
                             WRITTEN,
@@ -81,21 +93,24 @@ public record ServerSettings(
     }
 
     /**
-     * One setting.
+     * The current and the next value of one setting.
      *
-     * @param now in force, in the unit that {@code pg_settings} has for it
-     * @param next what the next start takes; as somebody wrote it
-     * @param source where the value in force is from, in PostgreSQL's words
-     * @param waits whether it is changed in the files, and only a restart takes that
+     * @param now the current value, in the unit that {@code pg_settings} uses
+     * @param next the value that the next start would use, as written in the file
+     * @param source the source of the current value, as in {@code pg_settings.source}
+     * @param waits whether the setting was changed in the files and is pending a restart
      */
     public record Setting(String now, String next, String source, boolean waits) {
 
-        /** Whether no file can change it. */
+        /**
+         * Returns whether the setting comes from the server's command line, so that no file can
+         * change it.
+         */
         boolean isFixed() {
             return source.equals("command line");
         }
 
-        /** Whether it is set for sessions of a role or of a database, whatever the files say. */
+        /** Returns whether the setting is set for a role or database, which overrides the files. */
         boolean isOfSessions() {
             return source.equals("user")
                     || source.equals("database")
@@ -104,23 +119,26 @@ public record ServerSettings(
         }
     }
 
-    /** The setting of this name, which has to be among those that were read. */
+    /** Returns the named setting, which must be among those that were read. */
     Setting get(String name) {
         return Objects.requireNonNull(byName.get(name), name);
     }
 
-    /** A setting without a unit, as the next start takes it. */
+    /** Returns the value that the next start would use for a numeric setting without a unit. */
     long next(String name) {
         Setting setting = get(name);
         return setting.next().matches("\\d{1,18}") ? Long.parseLong(setting.next()) : now(name);
     }
 
-    /** A setting without a unit, as it is in force. */
+    /** Returns the current value of a numeric setting without a unit. */
     long now(String name) {
         return Long.parseLong(get(name).now());
     }
 
-    /** A switch, as the next start takes it: PostgreSQL has several words for it. */
+    /**
+     * Returns whether a Boolean setting will be off at the next start, in any spelling that
+     * PostgreSQL accepts.
+     */
     boolean isOff(String name) {
         String next = get(name).next().toLowerCase(Locale.ROOT);
         return next.equals("0")
@@ -129,17 +147,20 @@ public record ServerSettings(
                 || !next.isEmpty() && ("false".startsWith(next) || "no".startsWith(next));
     }
 
-    /** Whether the current value of a Boolean setting is off. */
+    /** Returns whether the current value of a Boolean setting is off. */
     boolean isOffNow(String name) {
         return get(name).now().equals("off");
     }
 
-    /** In force, of one in milliseconds. */
+    /** Returns the current value of a setting whose unit is milliseconds. */
     public Duration time(String name) {
         return Duration.ofMillis(Long.parseLong(get(name).now()));
     }
 
-    /** In force, in bytes, of one in megabytes; below zero: none. */
+    /**
+     * Returns the current value, in bytes, of a setting whose unit is megabytes. A negative value
+     * means no limit.
+     */
     long bytes(String name) {
         return Long.parseLong(get(name).now()) << 20;
     }
@@ -148,12 +169,15 @@ public record ServerSettings(
         return new ServerVersion((int) now("server_version_num"));
     }
 
-    /** How long a replication slot may be unused before it is invalidated; zero: without limit. */
+    /**
+     * Returns how long a replication slot may be unused before it is invalidated, or zero for no
+     * limit.
+     */
     Duration idleSlotTimeout() {
         return Duration.ofSeconds(byName.containsKey(IDLE_SLOTS) ? now(IDLE_SLOTS) : 0);
     }
 
-    /** These settings, with flaws in other files of the server, too. */
+    /** Returns a copy with additional errors from the server's other configuration files. */
     public ServerSettings with(List<String> more) {
         List<String> all = new ArrayList<>(flaws);
         all.addAll(more);

@@ -18,9 +18,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings in which a standby would serve clients differently, or keep their data less safely, than
- * the primary. Memory, planner, logging, paths and ports normally differ between hosts, and are not
- * compared. {@link SettingsFitness} has the limits that replication itself needs. Pure.
+ * Finds settings with which a standby would serve clients differently than the primary, or keep
+ * their data less safely. Memory, planner, logging, path and port settings normally differ between
+ * hosts, and are not compared. {@link SettingsFitness} checks the limits that replication itself
+ * needs. Performs no I/O.
  */
 final class SettingDifferences {
 
@@ -28,8 +29,10 @@ final class SettingDifferences {
     private static final String SAFETY = "data would be less safe";
 
     /**
-     * @param worse whether the standby's value, the second argument, is to be reported
-     * @param effect what happens after a failover
+     * The comparison rule for one setting.
+     *
+     * @param worse tests whether the standby's value, the second argument, should be reported
+     * @param effect what would happen after a failover
      */
     private record Rule(String name, BiPredicate<String, String> worse, String effect) {}
 
@@ -96,7 +99,7 @@ final class SettingDifferences {
                     .flatMap(List::stream)
                     .toList();
 
-    /** Compared only where both nodes accept TLS. */
+    /** The rules that apply only if both nodes accept TLS. */
     private static final List<Rule> TLS_RULES =
             Stream.of(
                             rules(
@@ -116,7 +119,7 @@ final class SettingDifferences {
                     "session_preload_libraries",
                     "local_preload_libraries");
 
-    /** The settings to read, in lower case, for this class and the others that compare. */
+    /** The lower-case names of the settings to read, for this class and the other comparisons. */
     static final List<String> NAMES =
             Stream.of(
                             RULES.stream().map(Rule::name),
@@ -130,13 +133,18 @@ final class SettingDifferences {
                     .flatMap(names -> names)
                     .toList();
 
-    /** Extensions whose settings decide what they do to data, or what clients may do. */
+    /**
+     * Matches extension settings that affect what the extension does to data, or what clients may
+     * do.
+     */
     private static final Pattern BEHAVIORAL =
             Pattern.compile(
                     "(anon|credcheck|passwordcheck|pgaudit|pg_partman_bgw|pgsodium|postgis|set_user)\\..*"
                             + "|cron\\.(database_name|timezone|launch_active_jobs)|timescaledb\\.license");
 
-    /** Settings of managers, of monitoring and of tuning, which clients do not read. */
+    /**
+     * Matches the settings of failover managers, monitoring and tuning, which clients do not read.
+     */
     private static final Pattern OPERATIONAL =
             Pattern.compile(
                     "(pgbaton|cnpg|repmgr|citus|timescaledb|auto_explain|pg_prewarm|pg_stat_\\w+|pg_wait_sampling)\\..*");
@@ -198,7 +206,10 @@ final class SettingDifferences {
         report("ssl", used, "clients that require TLS could not connect");
     }
 
-    /** Each host has addresses of its own, so only their kind and number are compared. */
+    /**
+     * Compares {@code listen_addresses} by kind and number only, because each host has its own
+     * addresses.
+     */
     private void listening() {
         Set<String> primary = list(pair.primary.setting("listen_addresses"));
         Set<String> standby = list(pair.standby.setting("listen_addresses"));
@@ -255,7 +266,10 @@ final class SettingDifferences {
                         "the archive could lag further behind"));
     }
 
-    /** How a node archives, without its own names, paths and numbers; empty: not at all. */
+    /**
+     * Returns a node's archive command or library without node-specific names, paths and numbers,
+     * or an empty string if it has none.
+     */
     private static String archiver(NodeProfile profile, Optional<ClusterSpec.Node> node) {
         String library = profile.setting("archive_library");
         String command = library.isEmpty() ? profile.setting("archive_command") : library;
@@ -298,7 +312,8 @@ final class SettingDifferences {
     }
 
     /**
-     * Settings with a dot in their name. Their values are not shown, because they may be secrets.
+     * Compares the settings with a dot in their name. Their values are not shown, because they may
+     * be secrets.
      */
     private void qualified() {
         pair.primary
@@ -360,13 +375,17 @@ final class SettingDifferences {
                 .replaceFirst("^(etc/)?(utc|uct|gmt|gmt0|universal|zulu)$", "utc");
     }
 
-    /** Without the encoding, which is spelled in several ways and does not change the formats. */
+    /**
+     * Returns a locale name without its encoding, which has several spellings and does not affect
+     * the formats.
+     */
     private static String locale(String name) {
         return name.replaceFirst("\\.[^@]*", "").replace("POSIX", "C");
     }
 
     /**
-     * The number that a value begins with; the greatest there is for the one that means no limit.
+     * Parses the number at the start of a value, mapping the value that means "no limit" to {@code
+     * Long.MAX_VALUE}.
      */
     private static long limit(String value, long unlimited) {
         Matcher number = Pattern.compile("-?\\d{1,18}").matcher(value);

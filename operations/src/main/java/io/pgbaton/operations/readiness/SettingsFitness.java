@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What in a node's settings keeps a failover from changing that node, or the node from starting and
- * following the next primary. Pure.
+ * Finds settings that would prevent a failover from changing a node, or prevent the node from
+ * starting and following the next primary. Performs no I/O.
  */
 final class SettingsFitness {
 
@@ -28,7 +28,9 @@ final class SettingsFitness {
     private final ServerSettings settings;
     private final List<Defect> found = new ArrayList<>();
 
-    /** Those that are told already need not be told as waiting for a restart. */
+    /**
+     * The settings that were already reported, and need not be reported again as pending a restart.
+     */
     private final Set<String> told = new HashSet<>();
 
     private SettingsFitness(
@@ -46,9 +48,9 @@ final class SettingsFitness {
     }
 
     /**
-     * What is found on one of them.
+     * Returns the problems in one node's settings.
      *
-     * @param nodes all that could be asked
+     * @param nodes all nodes that could be queried
      */
     static List<Defect> of(
             Keeper keeper,
@@ -96,7 +98,7 @@ final class SettingsFitness {
         return found;
     }
 
-    /** What the server refuses in its files. */
+    /** Reports the errors in a server's configuration files, if there are any. */
     static Optional<Defect> flaws(String node, ServerSettings settings) {
         String flaws = String.join(", ", settings.flaws());
         if (!settings.reloads()) {
@@ -132,7 +134,9 @@ final class SettingsFitness {
         }
     }
 
-    /** Who has a setting, by the source of its value. */
+    /**
+     * Returns the target of the ALTER command that resets a setting, given the source of its value.
+     */
     private String owner(String source) {
         String role = "role " + spec.credentials().control().user();
         return switch (source) {
@@ -161,7 +165,10 @@ final class SettingsFitness {
         }
     }
 
-    /** Against the greatest of all that are, or may become, its primary. */
+    /**
+     * Compares a limit with its highest value among the nodes that are, or may become, this node's
+     * primary.
+     */
     private void limit(String name) {
         nodes.entrySet().stream()
                 .filter(other -> !other.getKey().equals(node))
@@ -221,10 +228,11 @@ final class SettingsFitness {
         return LEVELS.contains(next) ? LEVELS.indexOf(next) : 1;
     }
 
-    /** Whether it has room for all who follow it once it is the primary. */
+    /** Checks that the node has enough WAL senders and replication slots to be the primary. */
     private void room() {
         int others = spec.allNodes().size() - 1;
-        // A connection that broke is there for a while beside the new one; two are the decider's.
+        // // A broken connection lingers for a while alongside its new one. The decider needs two
+        // more.
         few("max_wal_senders", 2L * others + (keeper == Keeper.PGBATON ? 2 : 0));
         long foreign =
                 fitness.wal().slots().stream().filter(slot -> !isOfAStandby(slot.name())).count();
@@ -248,7 +256,10 @@ final class SettingsFitness {
         }
     }
 
-    /** What it needs after the next move: pg_rewind reads its own WAL from before that. */
+    /**
+     * Checks that the node keeps WAL for its rejoin as an old primary, because pg_rewind reads its
+     * WAL from before the failover.
+     */
     private void old() {
         if (settings.bytes("wal_keep_size") == 0) {
             tell(
@@ -272,7 +283,7 @@ final class SettingsFitness {
         return settings.get(name).now().equals(value) ? command : command + ", then " + restart();
     }
 
-    /** How the node is restarted, or what has to happen first because it would not start. */
+    /** Returns advice on restarting the node, or on what to do first if it would not start. */
     private String restart() {
         if (!settings.flaws().isEmpty()) {
             return "correct the errors in its configuration files before it is restarted";
@@ -282,7 +293,10 @@ final class SettingsFitness {
                 : belowThePrimary().orElseGet(() -> keeper.restart(spec, node));
     }
 
-    /** Whether one of its limits would be below the primary's even after the primary's restart. */
+    /**
+     * Returns whether one of the node's limits would be below the primary's even after the
+     * primary's restart.
+     */
     private boolean isTooLow() {
         return nodes.values().stream()
                 .filter(other -> !other.inRecovery())
@@ -298,7 +312,10 @@ final class SettingsFitness {
                                                                         primary.next(name))));
     }
 
-    /** A standby does not start with a lower limit than its primary runs with. */
+    /**
+     * Returns advice to restart the primary first if a limit is being lowered, because a standby
+     * does not start with a lower limit than its running primary.
+     */
     private Optional<String> belowThePrimary() {
         for (Map.Entry<String, NodeFitness> primary : nodes.entrySet()) {
             ServerSettings theirs = primary.getValue().settings();

@@ -11,28 +11,31 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads {@link ServerSettings}; changes nothing.
+ * Reads {@link ServerSettings} from a server. Changes nothing.
  *
- * <p>{@code pg_file_settings} reads the files anew, and says of each entry what a reload would make
- * of it (PostgreSQL manual; guc-file.l, ProcessConfigFileInternal):
+ * <p>{@code pg_file_settings} rereads the files, and shows how a reload would treat each entry
+ * (PostgreSQL manual; guc-file.l, ProcessConfigFileInternal):
  *
  * <ul>
- *   <li>an entry that a reload does not take has an error. So has one that is right and needs a
- *       restart: {@code valid} tells them apart;
- *   <li>where nothing at all is applied, a file cannot be read, or has a name that nobody knows.
+ *   <li>An entry that a reload rejects has an error, but so does a correct entry that needs a
+ *       restart. The computed column {@code valid} distinguishes the two.
+ *   <li>If no entry at all is applied, a file is unreadable or contains an unknown setting name.
  * </ul>
  *
- * <p>{@code pending_restart} of {@code pg_settings} stays after an entry was taken back: it counts
- * only where the files differ from what is in force.
+ * <p>{@code pending_restart} in {@code pg_settings} remains set after a change was reverted, so it
+ * counts only if the files differ from the current value.
  */
 public final class SettingsReader {
 
-    /** Asks whether the role may read what the files say. */
+    /** A query that tests whether the role may read the settings in the configuration files. */
     public static final String MAY_READ_FILES =
             "select has_table_privilege('pg_file_settings', 'select')"
                     + " and has_function_privilege('pg_show_all_file_settings()', 'execute')";
 
-    /** The files as they are now; nothing where the role may not read them. */
+    /**
+     * Selects the current entries of the configuration files, or nothing if the role may not read
+     * them.
+     */
     private static final String FILES =
             """
             with files as materialized (
@@ -51,7 +54,10 @@ public final class SettingsReader {
               select distinct on (name) * from files where name is not null order by name, seqno desc)
             """;
 
-    /** Where the files may not be read, what is in force stands for them. */
+    /**
+     * Selects the current and next value of each setting. If the files may not be read, the current
+     * value is used for both.
+     */
     private static final String SETTINGS =
             """
             select s.name, s.setting as now, s.source,
@@ -63,7 +69,10 @@ public final class SettingsReader {
              where s.name in %1$s or s.pending_restart\
             """;
 
-    /** A setting that was taken out and needs a restart is told as an error, too, with no place. */
+    /**
+     * Selects the errors in the files. Skips the error without a file location that PostgreSQL
+     * reports for a removed setting that needs a restart.
+     */
     private static final String FLAWS =
             """
             select concat_ws(': ', nullif(place, ''), name, error) as flaw,
@@ -76,7 +85,10 @@ public final class SettingsReader {
 
     private static final String VIEW = "pg_file_settings";
 
-    /** Stands for {@link #VIEW} where that may not be read: its columns, and no row. */
+    /**
+     * An empty substitute for {@link #VIEW} with the same columns, used if the view may not be
+     * read.
+     */
     private static final String NO_VIEW =
             "(select ''::text as name, ''::text as setting, ''::text as error, false as applied,"
                     + " 0 as seqno, ''::text as sourcefile, 0 as sourceline where false)";

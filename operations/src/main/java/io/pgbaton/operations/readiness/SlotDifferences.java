@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Replication slots of the primary that their consumers would not find on a promoted standby. Pure.
+ * Finds replication slots of the primary that their consumers would not find on a promoted standby.
+ * Performs no I/O.
  */
 final class SlotDifferences {
 
@@ -41,7 +42,8 @@ final class SlotDifferences {
     }
 
     /**
-     * Why the standby has no usable copy (PostgreSQL manual, "Replication Slot Synchronization").
+     * Returns why the standby has no usable copy of a logical slot, or empty if it has one
+     * (PostgreSQL manual, "Replication Slot Synchronization").
      */
     private static Optional<String> cause(
             NodeProfile standby, NodeProfile.Slot slot, Optional<NodeProfile.Slot> copy) {

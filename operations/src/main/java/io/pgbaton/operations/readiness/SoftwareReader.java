@@ -14,7 +14,10 @@ import java.util.stream.Collectors;
 /** Reads {@link NodeProfile.Software}. */
 final class SoftwareReader {
 
-    /** The function is found in the catalog, because the role may have no rights on its schema. */
+    /**
+     * Tests the role's privileges. Looks up {@code library_files} in the catalog, because the role
+     * may have no privileges on its schema.
+     */
     private static final String RIGHTS =
             """
             select (select rolsuper from pg_roles where rolname = current_user) as superuser,
@@ -24,7 +27,10 @@ final class SoftwareReader {
                    current_setting('server_version_num')::int >= 150000 as versioned\
             """;
 
-    /** What {@code pgbaton.library_files()} of grants.sql does for the control role. */
+    /**
+     * Lists the library files as a superuser, as {@code pgbaton.library_files()} from grants.sql
+     * does for the control role.
+     */
     private static final String OWN_LISTING =
             """
             select pg_ls_dir(replace(directory, '$libdir', setting), true, false) as file
@@ -37,7 +43,10 @@ final class SoftwareReader {
     private static final String EXTENSIONS =
             "select name, default_version from pg_available_extensions()";
 
-    /** The column for a locale that is not the C library's was renamed in version 17. */
+    /**
+     * Lists the databases' distinct locales. The column for locales of providers other than the C
+     * library was renamed in version 17.
+     */
     private static final String LOCALES =
             """
             select distinct on (name, recorded) oid, datname,
@@ -46,7 +55,7 @@ final class SoftwareReader {
              order by name, recorded, datname = 'postgres', datname\
             """;
 
-    /** One collation of each provider, preferably one that every host has. */
+    /** Selects one collation of each provider, preferably one that every host has. */
     private static final String PROVIDERS =
             """
             select distinct on (collprovider) collprovider, oid from pg_collation
@@ -79,7 +88,10 @@ final class SoftwareReader {
                 versions);
     }
 
-    /** A library's name without directory and suffix, however a setting or a function names it. */
+    /**
+     * Returns a library's name without directory and suffix, however a setting or a function spells
+     * it.
+     */
     static String library(String path) {
         return LIBRARY.matcher(path.substring(path.lastIndexOf('/') + 1)).replaceFirst("");
     }
@@ -111,7 +123,10 @@ final class SoftwareReader {
         return versions;
     }
 
-    /** The function fails where the host lacks the locale. */
+    /**
+     * Reads the actual version of a database's collation. The query fails if the host lacks the
+     * locale.
+     */
     private static NodeProfile.DatabaseLocale locale(CatalogQueries queries, Row row)
             throws NodeException {
         Optional<List<Row>> actual =
@@ -126,7 +141,10 @@ final class SoftwareReader {
                 actual.isPresent());
     }
 
-    /** Version 14 has no such function, and every database sorts with the C library. */
+    /**
+     * Derives a database's collation version on version 14, which lacks {@code
+     * pg_database_collation_actual_version} and sorts every database with the C library.
+     */
     private static NodeProfile.DatabaseLocale localeOf14(Row row, Map<String, String> versions) {
         String name = row.text("name");
         boolean byCodePoint = name.matches("C|POSIX|C\\..*");

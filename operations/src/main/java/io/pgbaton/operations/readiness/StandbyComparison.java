@@ -9,14 +9,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Compares each promotable standby with the primary in what clients and durability depend on. The
- * only I/O is that of the {@link DatabaseUsage.Source}.
+ * Compares each promotable standby with the primary in the properties that clients and durability
+ * depend on. The only I/O is that of the {@link DatabaseUsage.Source}.
  */
 public record StandbyComparison(
         Keeper keeper, ClusterSpec spec, AllowedDifferences allowed, DatabaseUsage.Source usage) {
 
     /**
-     * @param nodes those that answered; nothing is compared unless exactly one is a primary
+     * Returns the differences between the primary and its promotable standbys.
+     *
+     * @param nodes the profiles of the nodes that responded; nothing is compared unless exactly one
+     *     is a primary
      */
     public Readiness of(Map<String, NodeProfile> nodes) {
         List<Map.Entry<String, NodeProfile>> primaries =
@@ -41,7 +44,7 @@ public record StandbyComparison(
                 ExtensionDifferences.compare(pair, survey);
                 CollationDifferences.compare(pair, survey);
                 if (keeper == Keeper.PGBATON) {
-                    // Other managers have their own ways to keep slots.
+                    // // Other failover managers have their own ways to preserve slots.
                     SlotDifferences.compare(pair);
                 }
                 found = found.and(pair.result());

@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the primary's databases need of their host. Each database costs a connection, so they are
- * read only once a standby is known to lack something. Not thread-safe.
+ * Lazily reads what the primary's databases need on their host. Each database requires a
+ * connection, so they are read only once a standby is known to lack something. Not thread-safe.
  */
 final class UsageSurvey {
 
@@ -26,7 +26,7 @@ final class UsageSurvey {
         this.databases = databases;
     }
 
-    /** The databases that are known to need something. */
+    /** Returns the readable databases whose usage matches the predicate. */
     List<String> using(Predicate<DatabaseUsage> needs) {
         return read().entrySet().stream()
                 .filter(entry -> needs.test(entry.getValue()))
@@ -34,7 +34,7 @@ final class UsageSurvey {
                 .toList();
     }
 
-    /** The databases that could not be read. */
+    /** Returns the databases that could not be read. */
     List<String> unread() {
         return databases.stream().filter(database -> !read().containsKey(database)).toList();
     }

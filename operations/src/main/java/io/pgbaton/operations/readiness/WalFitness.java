@@ -15,14 +15,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * WAL that a node keeps for whoever may never come for it: its disk fills, and then it ends. Pure.
+ * Finds WAL that a node retains for consumers that may never read it, which would eventually fill
+ * its disk and stop the server. Performs no I/O.
  */
 final class WalFitness {
 
-    /** A consumer that is restarted leaves less behind. */
+    /**
+     * The amount of WAL that an inactive slot may retain without a warning. A consumer that is
+     * merely restarting leaves less behind.
+     */
     private static final long OF_AN_ABSENCE = 256L << 20;
 
-    /** Nobody reads these while the new servers are made, which takes as long as a copy. */
+    /**
+     * Matches the slots of a major upgrade, which have no consumer for as long as it takes to copy
+     * the data to the new servers.
+     */
     private static final Pattern UPGRADE = Pattern.compile("pgbaton_(upgrade|back)_");
 
     private final Keeper keeper;
@@ -46,8 +53,8 @@ final class WalFitness {
     }
 
     /**
-     * Counts the slots of running delayed standbys as active. Such a standby does not stream for
-     * the length of its delay after a role change, and is not away.
+     * Counts the slots of running delayed standbys as active. After a failover or switchover such a
+     * standby does not stream for the length of its delay, although it is not down.
      */
     static KeptWal withDelayed(KeptWal wal, Map<String, NodeFitness> nodes) {
         String delayed =
@@ -94,7 +101,10 @@ final class WalFitness {
         return found;
     }
 
-    /** More than a server has at times by its own settings: they are no hard bounds. */
+    /**
+     * Returns the WAL size above which to warn. It is well above the server's own settings, which
+     * are not hard limits.
+     */
     private long most() {
         long wanted = settings.bytes("max_wal_size") + settings.bytes("wal_keep_size");
         return Math.max(2 * wanted, wanted + OF_AN_ABSENCE);
@@ -145,7 +155,9 @@ final class WalFitness {
                                         keeps, slot.name(), since(slot.idleSince()), bound, drop));
     }
 
-    /** The standby comes too late, or soon will. */
+    /**
+     * Returns a message if WAL that an inactive standby needs has been removed, or is about to be.
+     */
     private Optional<String> gone(String standby, KeptWal.Slot slot) {
         return switch (slot.status()) {
             case "lost" ->
@@ -163,7 +175,7 @@ final class WalFitness {
         };
     }
 
-    /** What happens in the end. */
+    /** Returns a clause that says how far the retained WAL can grow. */
     private String bound() {
         long most = settings.bytes("max_slot_wal_keep_size");
         return most < 0
@@ -181,7 +193,10 @@ final class WalFitness {
                         + " the server's log has its errors";
     }
 
-    /** The node whose slot it is: one of pgbaton's, whatever the epoch, or Patroni's. */
+    /**
+     * Returns the node that a slot belongs to, recognizing pgbaton's slots of any epoch and
+     * Patroni's slots.
+     */
     private Optional<String> standby(String slot) {
         Sites sites = spec.sites();
         if (sites != null && slot.equals(SlotNames.OTHER_SITE)) {

@@ -1,4 +1,7 @@
-/** Whether a server is fit to have a role, by its settings, its access rules and its log. */
+/**
+ * Checks whether servers are ready for a failover, based on their settings, access rules and WAL
+ * retention.
+ */
 @NullMarked
 package io.pgbaton.operations.readiness;
 

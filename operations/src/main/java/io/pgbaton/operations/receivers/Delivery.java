@@ -4,9 +4,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How it goes with a receiver.
+ * The delivery status of an alert receiver.
  *
- * @param since when it began to go so: accepted last, or refused first
- * @param trouble why it was not told, with what to do; null: it accepted what it was told last
+ * @param since the time of the last successful delivery, or of the first failure if deliveries are
+ *     failing
+ * @param trouble why delivery fails and what to do; null if the last notification was accepted
  */
 public record Delivery(Instant since, @Nullable String trouble) {}

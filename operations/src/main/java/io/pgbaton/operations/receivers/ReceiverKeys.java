@@ -5,35 +5,42 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.StoredSpec;
 
-/** The keys of receivers, all below {@code /pgbaton/v1/receivers/}. */
+/** The etcd keys of alert receivers, all below {@code /pgbaton/v1/receivers/}. */
 public final class ReceiverKeys {
 
     private static final String ROOT = Key.ROOT + "receivers/";
 
     private ReceiverKeys() {}
 
-    /** All that are declared. */
+    /** Returns the key prefix of all declared receivers. */
     public static String declaredPrefix() {
         return ROOT + "declared/";
     }
 
-    /** A receiver's file as it was applied. */
+    /** Returns the key of a receiver's file, as it was applied. */
     public static Key<StoredSpec> declared(String receiver) {
         return new Key<>(declaredPrefix() + receiver, StoredSpec.class);
     }
 
-    /** What all receivers were told, and have not been told the end of. */
+    /**
+     * Returns the key prefix of the alerts that were sent to any receiver and whose resolution has
+     * not been sent yet.
+     */
     public static String toldPrefix() {
         return ROOT + "told/";
     }
 
-    /** What one receiver was told, and has not been told the end of. */
+    /**
+     * Returns the key prefix of the alerts that were sent to one receiver and whose resolution has
+     * not been sent yet.
+     */
     public static String toldPrefix(String receiver) {
         return toldPrefix() + receiver + "/";
     }
 
     /**
-     * The alert as a receiver was told it last; absent once it was told that it is over.
+     * Returns the key of an alert as it was last sent to a receiver. The key is deleted once the
+     * resolution has been sent.
      *
      * @param alert the alert's own path below {@link Key#alertsPrefix()}
      */
@@ -41,27 +48,33 @@ public final class ReceiverKeys {
         return new Key<>(toldPrefix(receiver) + alert, StandingAlert.class);
     }
 
-    /** How it goes with each receiver. */
+    /** Returns the key prefix of all receivers' delivery statuses. */
     public static String deliveriesPrefix() {
         return ROOT + "deliveries/";
     }
 
-    /** How it goes with a receiver; absent until it was first told something. */
+    /**
+     * Returns the key of a receiver's delivery status, which does not exist before its first
+     * notification.
+     */
     public static Key<Delivery> delivery(String receiver) {
         return new Key<>(deliveriesPrefix() + receiver, Delivery.class);
     }
 
-    /** What people have sent to see whether it arrives. */
+    /** Returns the key prefix of the test notifications that operators have requested. */
     public static String samplesPrefix() {
         return ROOT + "samples/";
     }
 
-    /** The last one to a receiver, until whoever sent it has read what became of it. */
+    /**
+     * Returns the key of a receiver's latest test notification, which exists until the requester
+     * has read the result.
+     */
     public static Key<Sample> sample(String receiver) {
         return new Key<>(samplesPrefix() + receiver, Sample.class);
     }
 
-    /** Leased: the gateway that tells them. */
+    /** Returns the leased key of the gateway that currently sends the notifications. */
     public static Key<Member> sender() {
         return new Key<>(ROOT + "office", Member.class);
     }

@@ -5,11 +5,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message that somebody has sent to a receiver, to see whether it arrives.
+ * A test notification that an operator sends to a receiver to verify delivery.
  *
- * @param id another one for each
- * @param answered when the gateway had tried it; null: not yet
- * @param trouble why it did not arrive, with what to do; null: it did, or was not tried yet
+ * @param id a unique id
+ * @param answered when the gateway attempted the delivery; null if it has not yet
+ * @param trouble why the delivery failed and what to do; null if it succeeded or has not been
+ *     attempted
  */
 public record Sample(
         String id,
@@ -18,7 +19,7 @@ public record Sample(
         @Nullable Instant answered,
         @Nullable String trouble) {
 
-    /** Nobody waits longer for it. */
+    /** The longest time that a requester waits for the result of a test notification. */
     public static final Duration PATIENCE = Duration.ofSeconds(30);
 
     public Sample tried(Instant now, @Nullable String why) {

@@ -1,4 +1,4 @@
-/** What the store has about receivers of alerts: who they are and what they were told. */
+/** The etcd records of alert receivers: their declarations, and the notifications sent to them. */
 @NullMarked
 package io.pgbaton.operations.receivers;
 

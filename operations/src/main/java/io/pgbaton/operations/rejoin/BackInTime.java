@@ -11,38 +11,39 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be done with a node before its PostgreSQL starts, where its cluster goes back to an
- * earlier moment (docs/failover.md, "Back in time"). Pure.
+ * The action that a node must take before PostgreSQL starts, when its cluster is restored in place
+ * to an earlier point in time (docs/failover.md, "Back in time"). Performs no I/O.
  */
 public sealed interface BackInTime {
 
-    /** It has the restored data. */
+    /** Start the server, because the node already has the restored data. */
     record Start() implements BackInTime {}
 
-    /** It stays stopped: look again. */
+    /** Keep the server stopped, and check again later. */
     record Wait(String why) implements BackInTime {}
 
-    /** It is the one that reads the repository. */
+    /** Restore from the backup repository, because this node is the source. */
     record Restore(Restoration order) implements BackInTime {}
 
-    /** It copies a node that has the restored data. */
+    /** Copy the restored data from another node. */
     record Copy(Restoration order, String from) implements BackInTime {}
 
-    /** The order was taken back: the data that it had are to be its own again. */
+    /** Return to the node's previous data, because the restore was canceled. */
     record Undo(Restoration order) implements BackInTime {}
 
     /**
-     * Decides. Nobody reads the repository before everybody who could acknowledge a commit is
-     * stopped, by the word of that host or of the order's author.
+     * Decides the node's action. The source restores only after every node that could acknowledge a
+     * commit is stopped, as reported by that node's host or confirmed by the request's author.
      *
-     * @param node which has told that it is stopped
-     * @param restored the order that has made the data that it has; empty: none has
-     * @param data whether it has any of this cluster
-     * @param order the newest; null: there was none
-     * @param nodes what each has told, of whichever order
-     * @param concerned every node that is declared or on record
-     * @param primary the sealed one; null: none is
-     * @return empty: nothing of this concerns it
+     * @param node the node's name; it has already reported that it is stopped
+     * @param restored the id of the restore that produced the node's current data; empty if none
+     *     did
+     * @param data whether the node has any data of this cluster
+     * @param order the latest restore request; null if there has been none
+     * @param nodes the progress that each node has reported, for any request
+     * @param concerned every node that is declared or recorded in etcd
+     * @param primary the sealed primary; null if there is none
+     * @return the action, or empty if no restore affects the node
      */
     static Optional<BackInTime> of(
             String node,
@@ -57,8 +58,8 @@ public sealed interface BackInTime {
         }
         boolean made = order.id().equals(restored);
         if (order.state() == Restoration.State.DONE) {
-            // It was away. Its timeline may have the number of another one now, so that a rewind
-            // could take the one for the other.
+            // // The node missed the restore and must be copied. Its timeline number may have been
+            // reused since, so pg_rewind could confuse the two timelines.
             return Optional.ofNullable(primary)
                     .filter(source -> data && !made && !source.equals(node))
                     .map(source -> new Copy(order, source));
@@ -87,11 +88,11 @@ public sealed interface BackInTime {
     }
 
     /**
-     * Whom the cluster waits for before it goes on: everybody who is not gone has to have the
-     * restored data.
+     * Returns the nodes that the cluster still waits for before it resumes. Every node that is not
+     * declared gone must have the restored data.
      *
      * @param declared every node of the cluster file
-     * @param nodes what each has told, of whichever order
+     * @param nodes the progress that each node has reported, for any request
      */
     static Set<String> awaited(
             Restoration order, Collection<String> declared, Map<String, RestoredNode> nodes) {
@@ -101,7 +102,7 @@ public sealed interface BackInTime {
         return awaited;
     }
 
-    /** Whether a node has come so far, or further. */
+    /** Returns whether a node has reported the given step of this restore, or a later one. */
     private static boolean told(
             Restoration order, Map<String, RestoredNode> nodes, String node, Step step) {
         RestoredNode its = nodes.get(node);

@@ -16,30 +16,31 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be done with a node before its PostgreSQL starts (docs/failover.md, "Rejoin"). Pure.
+ * The action that a node must take before PostgreSQL starts (docs/failover.md, "Rejoin"). Performs
+ * no I/O.
  */
 public sealed interface Preparation {
 
-    /** It may start with the data it has. */
+    /** The node may start with its current data. */
     record AsItIs(String why) implements Preparation {}
 
-    /** Nobody knows yet what it may be: look again. */
+    /** The node's role is not decided yet, so it must wait and check again. */
     record Wait(String why) implements Preparation {}
 
     /**
-     * It has to become a standby of this epoch's.
+     * The node must become a standby of the given primary and epoch.
      *
-     * @param cloneOnly whether its log may not be rewound, only replaced
+     * @param cloneOnly whether it must be re-cloned, because a rewind is not safe
      */
     record Follow(String primary, Epoch epoch, boolean cloneOnly) implements Preparation {}
 
     /**
-     * What the store says.
+     * The cluster's state in etcd, on which the decision is based.
      *
-     * @param topology the newest that is sealed; null before adoption
-     * @param journal the newest, open or not; null: there was none
-     * @param refusal why the decider does not go on; null: nothing stands against it
-     * @param epochs every epoch on record
+     * @param topology the newest sealed topology; null before adoption
+     * @param journal the latest journal, open or not; null if there has been none
+     * @param refusal why the decider is not proceeding; null if nothing blocks it
+     * @param epochs all recorded epochs
      */
     record Known(
             @Nullable Topology topology,
@@ -52,8 +53,9 @@ public sealed interface Preparation {
         }
 
         /**
-         * Where a node's log ended when it was chosen in the epoch that it is promised to; empty
-         * where it was not, or where that epoch was sealed: then it was promoted.
+         * Returns the end of a node's WAL at the time it was chosen as the candidate of the epoch
+         * that it has promised. Returns empty if it was not chosen, or if that epoch was sealed, in
+         * which case its promotion completed.
          */
         public Optional<Fork> chosenAt(String node, Promise promise) {
             return Stream.concat(
@@ -69,19 +71,22 @@ public sealed interface Preparation {
         }
 
         /**
-         * Whether the nodes know of later epochs than the store, as the decider has said. They are
-         * asked then, so each has to run, as if it had never gone down.
+         * Returns whether the decider has found that the nodes know of later epochs than etcd. The
+         * nodes must then be queried, so each has to start as if it had never been down.
          */
         public boolean lost() {
             return refusal != null && refusal.veto().equals(Refusal.ETCD_BEHIND);
         }
 
-        /** Whether the decider has said why it does not go on with this recovery. */
+        /** Returns whether the decider has recorded a refusal for this recovery. */
         private boolean refused(Journal open) {
             return refusal != null && refusal.epoch().equals(open.epoch());
         }
 
-        /** Whether it may go on as a candidate of an epoch that was given up since the seal. */
+        /**
+         * Returns whether the node may continue as the candidate of an epoch that was abandoned
+         * since the last seal.
+         */
         private boolean mayGoOn(String node, Epoch sealed) {
             return EpochRecord.mayGoOn(epochs, sealed).stream()
                     .anyMatch(candidate -> candidate.node().equals(node));
@@ -91,9 +96,9 @@ public sealed interface Preparation {
     /**
      * A node that is about to start.
      *
-     * @param promise its own
+     * @param promise the promise stored on the node
      * @param standby whether it would start as a standby
-     * @param mayReclone whether a base backup may replace its data without asking
+     * @param mayReclone whether a base backup may replace its data without confirmation
      */
     record Node(String name, Promise promise, boolean standby, boolean mayReclone) {
 
@@ -103,8 +108,9 @@ public sealed interface Preparation {
         }
 
         /**
-         * Whether it was chosen last in an epoch that was never sealed: two nodes can own the same
-         * timeline number then, and a rewind does not tell them apart (I13, 6) [V11].
+         * Returns whether the last epoch in which the node was the candidate was never sealed. Two
+         * nodes can then have the same timeline number, which pg_rewind cannot distinguish (I13, 6)
+         * [V11].
          */
         private boolean abandoned(Known known) {
             return known.epochs().stream()
@@ -119,7 +125,10 @@ public sealed interface Preparation {
         }
     }
 
-    /** Decides. A conninfo of an epoch below the node's promise is never set [V1]. */
+    /**
+     * Decides how the node may start. Never makes it follow a primary of an epoch below its promise
+     * [V1].
+     */
     static Preparation of(Node node, Known known) {
         Topology topology = known.topology();
         Journal journal = known.journal();
@@ -175,10 +184,11 @@ public sealed interface Preparation {
     }
 
     /**
-     * Whether a promoted candidate, or the old primary that takes the role back, cannot be sealed
-     * without this node [H5] [H7]: its marker is written, the decider says that too few acknowledge
-     * it, and this node's word would count. The candidate was chosen by enough revoked voters, so
-     * it has whatever this node had acknowledged; an old primary has all of its own.
+     * Returns whether a promoted candidate, or an old primary that is being re-adopted, cannot be
+     * sealed without this node [H5] [H7]. That is so if the marker is written, the decider reports
+     * that too few standbys acknowledge it, and this node is a voter. The candidate was chosen with
+     * enough voters revoked, so it has every commit that this node had acknowledged; an old primary
+     * has all of its own commits.
      */
     private static boolean needed(Node node, Known known, Journal open, Topology sealed) {
         Refusal refusal = known.refusal();
@@ -192,11 +202,13 @@ public sealed interface Preparation {
     }
 
     /**
-     * Whether the role is to go back to it: that stands in the journal, or nobody else can be
-     * chosen, the decider has not reached it, and it is the old primary, or the candidate that was
-     * given up last. It may start as it was: what is decided without it after all counts with one
-     * that never went down (I3). One whose author stands for missing voters does not: those may
-     * follow it still.
+     * Returns whether the recovery needs this node to come back as the primary. That is so if the
+     * journal is re-adopting it. It is also so if no other node can be chosen, the decider could
+     * not reach this one, and it is the old primary or the last abandoned candidate.
+     *
+     * <p>Starting unchanged is safe, because any decision made without the node already allows for
+     * it never having gone down (I3). A forced failover is the exception: the missing voters that
+     * its author vouches for may still follow this node.
      */
     private static boolean asked(Node node, Known known, Journal open, Epoch sealed) {
         Refusal refusal = known.refusal();

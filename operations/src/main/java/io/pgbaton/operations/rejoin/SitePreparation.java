@@ -20,32 +20,35 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a second site changes of a node's {@link Preparation} (docs/failover.md, "Two sites"). Pure.
+ * Adjusts a node's {@link Preparation} for a cluster with two sites (docs/failover.md, "Two
+ * sites"). Performs no I/O.
  *
- * @param record null: this site has never served or followed beside another
+ * @param record this site's record in etcd; null if it has never been the active or standby site
+ *     alongside another
  */
 public record SitePreparation(
         ClusterSpec spec, Preparation.Known known, @Nullable SiteRecord record) {
     /**
-     * What a node of either site says of itself.
+     * The state that a running node of either site reports about itself.
      *
-     * @param started when its server did
+     * @param started its server's start time
      */
     public record Word(String started, Promise promise) {}
 
     /**
-     * What is known of a node's data.
+     * The known state of a node's data directory.
      *
-     * @param timeline the newest that its log had before anything was done to it; 0: it has none
-     * @param stopped whether it is a standby that was shut down in good order, as a rewind needs it
+     * @param timeline the newest timeline in its WAL before any preparation; 0 if it has no data
+     * @param stopped whether it is a standby that was shut down cleanly, as pg_rewind requires
      */
     public record Data(int timeline, boolean stopped) {}
 
     /**
-     * Decides.
+     * Decides how the node may start.
      *
-     * @param usual what a cluster with one site would do
-     * @param asking has these nodes asked, all at once; what those say that answer
+     * @param usual the decision that would apply in a cluster with one site
+     * @param asking queries the given nodes in parallel, and returns the replies of those that
+     *     respond
      */
     public Preparation of(
             Preparation usual,
@@ -69,7 +72,10 @@ public record SitePreparation(
         };
     }
 
-    /** One that was not shut down in good order starts first, and is restarted. */
+    /**
+     * Returns whether a diverged standby is to be rewound or re-cloned now. A standby that needs a
+     * rewind but was not shut down cleanly starts first, and is restarted later.
+     */
     private boolean rebuilt(Preparation.Node node, Data data, Topology topology) {
         Rejoin.How cure = cure(node.name());
         return cure != null
@@ -84,8 +90,9 @@ public record SitePreparation(
     }
 
     /**
-     * Each site counts timelines by itself, so both can own the same number, and {@code pg_rewind}
-     * takes two such logs for one [V11].
+     * Returns whether the node must be re-cloned instead of rewound. Each site numbers its
+     * timelines independently, so both can use the same number, and {@code pg_rewind} mistakes two
+     * such timelines for one [V11].
      */
     private boolean cloneOnly(String node, Data data) {
         Topology topology = known.topology();
@@ -100,12 +107,18 @@ public record SitePreparation(
         return record == null ? null : record.astray().get(node);
     }
 
-    /** Where the other site has left the line that this node may still be on. */
+    /**
+     * Returns the point at which the other site forked from the timeline that this node may still
+     * be on.
+     */
     public Optional<SiteRecord.Left> left(String node) {
         return record == null ? Optional.empty() : record.leftBehind(node);
     }
 
-    /** The other site is asked only where no server here has run all the while. */
+    /**
+     * Decides whether a node may start as a primary. The other site is queried only if no server at
+     * this site has kept running the whole time.
+     */
     private Preparation asPrimary(
             Preparation.AsItIs usual,
             Preparation.Node node,

@@ -1,4 +1,7 @@
-/** How a node may start, by what the store says: what {@code pgbaton node prepare} goes by. */
+/**
+ * Decides from the state in etcd how a node may start. {@code pgbaton node prepare} carries out
+ * these decisions.
+ */
 @NullMarked
 package io.pgbaton.operations.rejoin;
 

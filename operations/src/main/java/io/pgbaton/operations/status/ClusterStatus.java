@@ -24,23 +24,25 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that {@code status} shows; also its JSON.
+ * The state of a cluster as shown by {@code pgbaton status}. Also the command's JSON output.
  *
- * @param quorum whether etcd answered; if not, what etcd knows is absent
- * @param degraded whether the rule in force asks for fewer acknowledgements than the spec
- * @param outlook what would come of it if one part more were lost; null while nobody can say
- * @param verdict what the decider holds of a primary that is not healthy
+ * @param quorum whether etcd responded; if not, all values that come from etcd are absent
+ * @param degraded whether the current quorum rule requires fewer acknowledgements than the spec
+ * @param outlook what would happen if one more component failed; null while that is unknown
+ * @param verdict the decider's verdict on a primary that is not healthy
  * @param journal the open journal, if a recovery is running
- * @param switchover one that was asked for, and is not over
- * @param failover one that was ordered, and is not over
- * @param restart a rolling one that is not over
- * @param restoration an order that the cluster goes back in time, and is not over
- * @param majorUpgrade that the cluster goes to another major version, and is not done with it
- * @param site both sites, as the decider here saw them; null: the cluster has one
- * @param rejoins the old primaries that came back into this epoch
- * @param toReclone node to the epoch in which its log left the line, or may have (I13)
- * @param alerts what a person should know, and is not over
- * @param notes what could not be found out, and why
+ * @param switchover the pending or running switchover
+ * @param failover the pending or running forced failover
+ * @param restart the pending or running rolling restart
+ * @param restoration the in-place restore that is in progress
+ * @param majorUpgrade the major version upgrade that is in progress
+ * @param site the state of both sites, as seen by this site's decider; null if the cluster has one
+ *     site
+ * @param rejoins the old primaries that have rejoined in this epoch
+ * @param toReclone the epoch in which a node's WAL diverged or may have diverged, by node name
+ *     (I13)
+ * @param alerts the firing alerts
+ * @param notes what could not be determined, and why
  */
 public record ClusterStatus(
         String cluster,
@@ -70,8 +72,8 @@ public record ClusterStatus(
         List<String> notes) {
 
     /**
-     * What is to be said of it where etcd does not answer and no node takes writes; empty
-     * otherwise.
+     * Returns an explanation if etcd is unavailable and only standbys are seen, as happens when
+     * Patroni demotes its leader.
      */
     public Optional<String> demoted() {
         boolean standbys = nodes.stream().anyMatch(node -> node.role().equals("standby"));
@@ -84,14 +86,14 @@ public record ClusterStatus(
     }
 
     /**
-     * A node, as the monitors see it together.
+     * A node's state, combined from all health-monitors.
      *
-     * @param role {@code primary} or {@code standby}, or a warning where a node is what it should
-     *     not be
-     * @param lagSeconds how much older the newest data are that a standby shows than the primary's
+     * @param role {@code primary} or {@code standby}, or a warning if the node is not in its
+     *     expected role
+     * @param lagSeconds how much older a standby's newest visible data is than the primary's
      * @param promised the epoch of its promise
      * @param upstream the node that it streams from
-     * @param noReads why clients are not led there to read; null: they are
+     * @param noReads why reads are not routed to the node; null if they are
      */
     public record NodeLine(
             String node,
@@ -123,10 +125,10 @@ public record ClusterStatus(
     }
 
     /**
-     * A pool.
+     * A connection pool's state.
      *
-     * @param target where it was brought to last, {@code host:port}
-     * @param epoch the epoch that it was brought to
+     * @param target the {@code host:port} to which it was last routed
+     * @param epoch the epoch that was last applied to it
      */
     public record PoolLine(
             String pool,
@@ -136,12 +138,12 @@ public record ClusterStatus(
             String state) {}
 
     /**
-     * A major upgrade.
+     * The state of a major version upgrade.
      *
-     * @param from the major version that it began with
-     * @param to the one that the cluster is to have
-     * @param serves the one that takes the writes now
-     * @param text how far it is, for people
+     * @param from the old major version
+     * @param to the new major version
+     * @param serves the version that is currently active
+     * @param text a description of the progress
      */
     public record UpgradeLine(int from, int to, int serves, MajorUpgrade.State state, String text) {
 
@@ -151,6 +153,6 @@ public record ClusterStatus(
         }
     }
 
-    /** The monitors that are alive at a vantage; none is trouble. */
+    /** The health-monitors that are running at a vantage. An empty list indicates a problem. */
     public record VantageLine(String vantage, List<String> alive) {}
 }

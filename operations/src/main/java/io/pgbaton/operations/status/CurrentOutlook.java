@@ -21,7 +21,7 @@ final class CurrentOutlook {
     private CurrentOutlook() {}
 
     /**
-     * Returns the outlook that applies now; null if it is unknown.
+     * Returns the outlook that applies now, or null if it is unknown.
      *
      * @param hold the hold that is in effect, or null
      */

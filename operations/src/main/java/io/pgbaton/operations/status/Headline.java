@@ -17,30 +17,30 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster in a sentence: who takes its writes, or why nobody does. */
+/** A short summary of a cluster's state: which node accepts writes, or why none does. */
 public record Headline(Tone tone, String text) {
 
-    /** What a node's state begins with that nobody gets an answer from. */
+    /** Matches the start of the state of a node that does not respond to the health-monitors. */
     private static final Pattern GONE = Pattern.compile("^(down|silent|unknown)");
 
-    /** The alert that says why commits do not end, and what to start. */
+    /** The name of the alert that explains why commits hang, and what to start. */
     private static final String NO_WRITES = "no-writes";
 
-    /** The alert that says why nobody knows whether commits end. */
+    /** The name of the alert that explains why it is unknown whether commits complete. */
     private static final String UNPROVEN = "writes-unproven";
 
-    /** How much it calls for a person, the most first. */
+    /** How urgently the state needs an operator's attention, most urgent first. */
     public enum Tone {
-        /** Somebody has to do something. */
+        /** An operator must act. */
         TROUBLE,
-        /** pgbaton is at work. */
+        /** pgbaton is carrying out an operation. */
         BUSY,
-        /** Works, and is not as it was declared. */
+        /** The cluster works, but not as declared. */
         WARNING,
         GOOD
     }
 
-    /** Of what is known now. */
+    /** Summarizes a cluster's current status. */
     public static Headline of(ClusterStatus status) {
         Topology topology = status.topology();
         Journal journal = status.journal();
@@ -114,8 +114,8 @@ public record Headline(Tone tone, String text) {
     }
 
     /**
-     * Whether clients can write, as far as is known: the role does not move, and nothing says that
-     * commits wait.
+     * Returns whether clients can write, as far as is known: no failover or switchover is in
+     * progress, and nothing indicates that commits hang.
      */
     public static boolean writable(ClusterStatus status) {
         Topology topology = status.topology();
@@ -132,7 +132,7 @@ public record Headline(Tone tone, String text) {
                         .noneMatch(n -> n.node().equals(topology.primary()) && isGone(n));
     }
 
-    /** Returns the state of the primary on record if it answers and cannot accept writes. */
+    /** Returns the state of the topology's primary if it responds but cannot accept writes. */
     static Optional<String> unwritable(Topology topology, List<ClusterStatus.NodeLine> nodes) {
         for (ClusterStatus.NodeLine node : nodes) {
             if (node.node().equals(topology.primary())) {
@@ -162,7 +162,7 @@ public record Headline(Tone tone, String text) {
                         writable.isEmpty() ? "no node" : String.join(" and ", writable));
     }
 
-    /** Whether nobody gets an answer from a node. */
+    /** Returns whether a node is down, unresponsive or in an unknown state. */
     public static boolean isGone(ClusterStatus.NodeLine node) {
         return GONE.matcher(node.state()).find();
     }
@@ -196,7 +196,7 @@ public record Headline(Tone tone, String text) {
                 critical ? Tone.TROUBLE : wanting ? Tone.WARNING : Tone.GOOD, text.toString());
     }
 
-    /** Of a site that does not serve. */
+    /** Returns the headline for a site that is not the active one. */
     private static Headline elsewhere(ClusterStatus status, SiteReport site) {
         boolean follows =
                 site.role() == SiteReport.Role.FOLLOWS

@@ -22,21 +22,25 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Asks health-monitors for what they see, by {@code GET /observations}. */
+/** Fetches the observations of health-monitors with {@code GET /observations}. */
 public final class MonitorClient implements AutoCloseable {
 
-    /** A process that has just started, or a machine that is busy in an outage, takes its time. */
+    /**
+     * The default timeout. It is generous, because a process that has just started, or a machine
+     * that is busy during an outage, responds slowly.
+     */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final ServiceClient http;
 
     /**
-     * What a monitor answered.
+     * A health-monitor's response.
      *
-     * @param at what its wall clock showed then; null where it did not say
-     * @param news how often something was news to it; null where it did not say
+     * @param at the monitor's wall-clock time; null if it did not report one
+     * @param news the monitor's count of the changes that it has observed; null if it did not
+     *     report one
      * @param nodes its newest observation of each node
-     * @param pools and of each pool
+     * @param pools its newest observation of each pool
      */
     public record Answer(
             @Nullable Instant at,
@@ -44,45 +48,48 @@ public final class MonitorClient implements AutoCloseable {
             List<NodeObserved> nodes,
             List<PoolObserved> pools) {
 
-        /** What is not in the JSON comes as null. */
+        /** Replaces lists that are missing from the JSON with empty ones. */
         public Answer {
             nodes = Objects.requireNonNullElse(nodes, List.of());
             pools = Objects.requireNonNullElse(pools, List.of());
         }
     }
 
-    /** One that is as patient with connections as {@link #ask(List)} is with answers. */
+    /** Creates a client whose connect timeout equals the response timeout of {@link #ask(List)}. */
     public MonitorClient(HttpAccess access) {
         this(access, PATIENCE);
     }
 
     /**
-     * Opens nothing yet.
+     * Creates a client without opening any connection.
      *
-     * @param access what lets it in
-     * @param connect how long to wait for a connection
+     * @param access the credentials and TLS settings for the monitors
+     * @param connect the connect timeout
      */
     public MonitorClient(HttpAccess access, Duration connect) {
         this.http = new ServiceClient(access, connect);
     }
 
     /**
-     * Asks one for what it has now, and does not wait for it; an address that is none is a failure
-     * as any other.
+     * Asynchronously requests a monitor's current observations. An invalid address fails the future
+     * like any other error.
      */
     public CompletableFuture<Answer> ask(String address, Duration timeout) {
         return get(address, "/observations", timeout);
     }
 
-    /** Asks one for what it has as soon as more is news to it than that; returns at once. */
+    /**
+     * Asynchronously requests a monitor's observations, to be sent as soon as its count of changes
+     * exceeds {@code news}.
+     */
     public CompletableFuture<Answer> askAfter(String address, long news, Duration timeout) {
         return get(address, "/observations?after=" + news, timeout);
     }
 
     /**
-     * Asks all at once, and waits 5 s at most for each.
+     * Queries all monitors in parallel, waiting at most 5 s for each.
      *
-     * @return each address with what it answered, in the order given
+     * @return each monitor's report, by address, in the order given
      */
     public Map<String, MonitorReport> ask(List<String> addresses) {
         Map<String, CompletableFuture<MonitorReport>> asked = new LinkedHashMap<>();

@@ -6,16 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one health-monitor answered.
+ * The result of querying one health-monitor.
  *
  * @param nodes its newest observation of each node
  * @param pools its newest observation of each pool
- * @param trouble why it did not answer; the lists are empty then
+ * @param trouble why it did not respond, in which case both lists are empty
  */
 public record MonitorReport(
         List<NodeObserved> nodes, List<PoolObserved> pools, @Nullable String trouble) {
 
-    /** Of a monitor that did not answer. */
+    /** Returns the report for a monitor that did not respond. */
     public static MonitorReport unanswered(String why) {
         return new MonitorReport(List.of(), List.of(), why);
     }

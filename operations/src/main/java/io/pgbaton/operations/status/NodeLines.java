@@ -20,7 +20,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the table of nodes of what is declared, what is sealed, and what the monitors see. */
+/**
+ * Builds the status table of nodes from the cluster file, the sealed topology and the
+ * health-monitors' observations.
+ */
 public final class NodeLines {
 
     private final Map<String, NodeObservations> observations = new LinkedHashMap<>();
@@ -29,10 +32,10 @@ public final class NodeLines {
     private final boolean ofRecord;
 
     /**
-     * All nodes of a cluster, in the order of its spec.
+     * Returns a row for each node of a cluster, in the order of its spec.
      *
-     * @param spec null where nobody can say, as the topology
-     * @param journal the open one, if the write role moves
+     * @param spec the cluster's spec; null if it is unknown, as the topology may be
+     * @param journal the open journal, if a failover or switchover is in progress
      */
     public static List<ClusterStatus.NodeLine> of(
             Collection<NodeObserved> seen,
@@ -49,8 +52,10 @@ public final class NodeLines {
     }
 
     /**
-     * @param primary the primary of record; null where etcd does not tell, then the one node that
-     *     is writable
+     * Groups the observations by node.
+     *
+     * @param primary the topology's primary; null if etcd does not provide it, in which case the
+     *     only writable node is used
      */
     private NodeLines(
             Collection<NodeObserved> seen,
@@ -114,7 +119,10 @@ public final class NodeLines {
                 null);
     }
 
-    /** By the address that it says, or by the primary's word. */
+    /**
+     * Returns a standby's upstream node, found by the address that the standby reports or else by
+     * the primary's WAL senders.
+     */
     private @Nullable String upstream(String node, NodeState said, @Nullable ClusterSpec spec) {
         NodeState.Receiver receiver = said.receiver();
         if (!said.inRecovery() || receiver == null) {
@@ -163,8 +171,9 @@ public final class NodeLines {
     }
 
     /**
-     * How much older its newest heartbeat is than the primary's. Where the primary takes no writes,
-     * nobody falls behind; where it does not say, the heartbeat's age is the most that it can be.
+     * Returns how much older a standby's newest heartbeat is than the primary's, so that the lag
+     * does not grow while the primary accepts no writes. If the primary reports nothing, the
+     * heartbeat's age is used as an upper bound.
      */
     private @Nullable Double lagSeconds(NodeState said) {
         Double age = said.lagSeconds();

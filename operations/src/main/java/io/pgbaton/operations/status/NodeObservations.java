@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What several vantages saw of one node, put together: what most of them say counts, and on a tie
- * the worse.
+ * Combines the observations of one node from several vantages. The most frequent outcome wins; in a
+ * tie, the worse one does.
  */
 final class NodeObservations {
 
-    /** Beyond this an observation says nothing about now. */
+    /** The age at which an observation is ignored as outdated. */
     private static final Duration STALE = Duration.ofSeconds(10);
 
     private static final List<ProbeOutcome> WORST_FIRST =
@@ -39,7 +39,9 @@ final class NodeObservations {
     private final int vantages;
 
     /**
-     * @param vantages how many there should be
+     * Keeps the newest observation from each vantage, unless it is outdated.
+     *
+     * @param vantages the expected number of vantages
      */
     NodeObservations(Collection<NodeObserved> seen, int vantages, Instant now) {
         Map<String, NodeObserved> newest =
@@ -54,7 +56,7 @@ final class NodeObservations {
         this.vantages = Math.max(vantages, fresh.size());
     }
 
-    /** The newest thing that the node said of itself. */
+    /** Returns the latest state that the node itself reported. */
     Optional<NodeState> said() {
         return fresh.stream()
                 .filter(o -> o.outcome() == ProbeOutcome.ANSWERED && o.state() != null)
@@ -62,12 +64,15 @@ final class NodeObservations {
                 .map(NodeObserved::state);
     }
 
-    /** Whether most of those who look get an answer. */
+    /** Returns whether the node responds, according to most of the reporting vantages. */
     boolean answers() {
         return prevailing() == ProbeOutcome.ANSWERED;
     }
 
-    /** One phrase: {@code streaming}, {@code down (3/3 vantages)}, ... */
+    /**
+     * Returns the node's state as a short phrase, such as {@code streaming} or {@code down (3/3
+     * vantages)}.
+     */
     String state(boolean knownPrimary) {
         ProbeOutcome outcome = prevailing();
         if (outcome == null) {
@@ -86,7 +91,10 @@ final class NodeObservations {
         return plain ? word : word + " (" + agreeing + "/" + vantages + " vantages)";
     }
 
-    /** Whether no vantage has a heartbeat committed there, and one waits for it. */
+    /**
+     * Returns whether no vantage's heartbeat has committed on the node, and at least one is
+     * hanging.
+     */
     private boolean waits() {
         List<HeartbeatOutcome> ended =
                 fresh.stream()

@@ -20,7 +20,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the table of pools of what they were brought to and what the monitors see. */
+/**
+ * Builds the status table of pools from their last applied routing and the health-monitors'
+ * observations.
+ */
 final class PoolLines {
 
     private static final Duration STALE = Duration.ofSeconds(10);

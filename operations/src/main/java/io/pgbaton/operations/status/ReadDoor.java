@@ -8,17 +8,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which nodes clients may read from.
+ * Decides which nodes may serve read-only clients.
  *
- * @param nodes all that the cluster has, as the monitors see them
- * @param moving whether the write role is moving: until it is settled nobody takes the primary's
- *     place for reads, since an old one must serve none
+ * @param nodes all nodes of the cluster, as observed by the health-monitors
+ * @param moving whether a failover or switchover is in progress; reads then do not fall back to the
+ *     primary, because an old primary must serve none
  */
 record ReadDoor(List<NodeLine> nodes, Reads reads, boolean moving) {
 
     private static final String PRIMARY = "primary";
 
-    /** Why clients had better not read from a node; null: they may. */
+    /** Returns why clients should not read from a node, or null if they may. */
     @Nullable String objection(NodeLine node) {
         return node.role().equals(PRIMARY) ? ofPrimary(node) : ofStandby(node);
     }

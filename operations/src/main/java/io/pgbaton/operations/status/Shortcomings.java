@@ -9,19 +9,22 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What keeps a cluster from being well: as it was declared, and at rest. That asks for more than a
- * good {@link Headline}. Only the states that are named here count as well, so a new one, or one
- * that nobody could find out, does not.
+ * Lists the reasons why a cluster is not fully healthy, that is, in its declared state with no
+ * operation in progress. This is stricter than a good {@link Headline}. Only the states named in
+ * this class count as healthy, so a new or unknown state does not.
  */
 public final class Shortcomings {
 
-    /** Without an addition: all vantages agree, and no restart is pending. */
+    /**
+     * The healthy combinations of role and state. A state has no suffix if all vantages agree and
+     * no restart is pending.
+     */
     private static final Set<String> WELL_NODES =
             Set.of("primary writable", "standby streaming", "standby replaying with delay");
 
     private Shortcomings() {}
 
-    /** A line for each; none where it is well. */
+    /** Returns one line for each problem, or an empty list if the cluster is healthy. */
     public static List<String> of(ClusterStatus status) {
         List<String> found = new ArrayList<>();
         Headline headline = Headline.of(status);

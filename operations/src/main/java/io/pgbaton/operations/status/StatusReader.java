@@ -35,10 +35,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers a {@link ClusterStatus} from etcd and from the monitors that are registered there. */
+/**
+ * Collects a {@link ClusterStatus} from etcd and from the health-monitors that are registered
+ * there.
+ */
 public final class StatusReader {
 
-    /** Asks monitors, by {@code host:port}, all at once. */
+    /** Queries health-monitors in parallel, by {@code host:port}. */
     @FunctionalInterface
     public interface Monitors {
         Map<String, MonitorReport> ask(List<String> addresses);
@@ -50,13 +53,15 @@ public final class StatusReader {
     private final List<NodeObserved> nodes = new ArrayList<>();
     private final List<PoolObserved> pools = new ArrayList<>();
 
-    /** One for each look: it collects what could not be found out. */
+    /**
+     * Creates a reader for a single use. It accumulates notes about what could not be determined.
+     */
     public StatusReader(Monitors monitors, Instant now) {
         this.monitors = monitors;
         this.now = now;
     }
 
-    /** Of one cluster, from everywhere. */
+    /** Reads the status of one cluster from etcd and the health-monitors. */
     public ClusterStatus read(Store store, String cluster) {
         ClusterSpec spec = spec(store, cluster);
         Topology topology = value(store, Key.topology(cluster));
@@ -104,10 +109,10 @@ public final class StatusReader {
     }
 
     /**
-     * What the monitors alone can tell: of each cluster that they watch.
+     * Reads the status of the monitored clusters from the health-monitors alone, without etcd.
      *
-     * @param addresses the monitors
-     * @param wanted this cluster only; null: all
+     * @param addresses the monitors' addresses
+     * @param wanted the only cluster to return; null for all
      */
     public List<ClusterStatus> readWithoutStore(List<String> addresses, @Nullable String wanted) {
         ask(addresses);
@@ -122,7 +127,7 @@ public final class StatusReader {
         return all;
     }
 
-    /** What could not be found out. */
+    /** Returns notes about what could not be determined. */
     public List<String> notes() {
         return notes;
     }
@@ -221,7 +226,9 @@ public final class StatusReader {
         return nodes;
     }
 
-    /** What the store has itself, and then the oldest first. */
+    /**
+     * Returns the firing alerts: first any about etcd itself, then the stored ones, oldest first.
+     */
     private List<StandingAlert> alerts(Store store, String cluster) {
         Optional<StandingAlert> own = StoreTrouble.of(store.members(), now);
         return Stream.concat(
@@ -249,7 +256,7 @@ public final class StatusReader {
         return applied;
     }
 
-    /** Vantage to the monitors that are alive there, by id. */
+    /** Returns the running health-monitors, by vantage and id. */
     private static Map<String, Map<String, Member>> monitors(Store store) {
         Map<String, Map<String, Member>> monitors = new TreeMap<>();
         for (Store.RawEntry entry : store.list(Key.monitorsPrefix()).entries()) {

@@ -1,4 +1,4 @@
-/** How a cluster is: what the store knows of it, and what the health-monitors see. */
+/** Reports a cluster's status, from the state in etcd and the health-monitors' observations. */
 @NullMarked
 package io.pgbaton.operations.status;
 

@@ -8,16 +8,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Why the sides of a major upgrade should not change places. A person mends it, or agrees to it.
+ * A difference that blocks the switch between the two sides of a major upgrade, until an operator
+ * fixes or accepts it.
  *
- * @param name for that
+ * @param name the name by which the difference is accepted with {@code --agree}
  */
 public record Difference(Kind kind, String name) {
 
-    /** Each is to be mended or agreed to, by its name. */
+    /**
+     * The maximum number of names to list for each kind. It is high because each difference must be
+     * fixed or accepted by name.
+     */
     private static final int SHOWN = 50;
 
-    /** What is wrong with it. */
+    /** The kinds of difference, each with its message. */
     enum Kind {
         CHANGED(
                 "only one side has these changes, which are not replicated: %s; make them on the other one, too (major-upgrade.md#changes-meanwhile)"),
@@ -46,10 +50,10 @@ public record Difference(Kind kind, String name) {
     }
 
     /**
-     * For people; empty where they have agreed to all of it.
+     * Returns a message that lists the differences not yet accepted, or empty if there are none.
      *
-     * @param agreed to these names
-     * @param step what has the sides change places: {@code switchover} or {@code switchback}
+     * @param agreed the names of the accepted differences
+     * @param step the command that switches sides: {@code switchover} or {@code switchback}
      */
     public static Optional<String> told(
             Collection<Difference> found, Collection<String> agreed, String step) {

@@ -6,7 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The configuration of a server that nobody else reaches, archives nothing, and runs no jobs. */
+/**
+ * Configures an isolated server that accepts only local socket connections, archives no WAL and
+ * runs no background jobs.
+ */
 record LonelyServer(Path data) {
 
     private static final String OWN =
@@ -27,10 +30,11 @@ record LonelyServer(Path data) {
             """;
 
     /**
-     * In the place of what is there.
+     * Overwrites the configuration files in the data directory.
      *
-     * @param megabytes two segments of the log at least
-     * @param more settings
+     * @param megabytes the value of {@code min_wal_size} and {@code max_wal_size}; at least two WAL
+     *     segments
+     * @param more additional lines for {@code postgresql.conf}
      */
     void configure(long megabytes, String more) {
         write(
@@ -53,7 +57,7 @@ record LonelyServer(Path data) {
         return new BackupTrouble("cannot write " + file + ": " + e.getMessage(), e);
     }
 
-    /** Within the quotes of a configuration file. */
+    /** Escapes a value for use inside single quotes in a configuration file. */
     static String quoted(String value) {
         return value.replace("'", "''");
     }

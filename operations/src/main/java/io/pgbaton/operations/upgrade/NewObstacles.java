@@ -9,15 +9,15 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What would have kept an upgrade from beginning, and is there now. No comparison finds it: it is
- * in no catalog, or both sides have it.
+ * Finds pre-flight blockers that have appeared since a major upgrade began. The catalog comparison
+ * misses them, because they are in no catalog or exist on both sides.
  */
 final class NewObstacles {
 
     /**
-     * One that is looked for.
+     * A blocker to check for.
      *
-     * @param called what each of its kind is called, around its name
+     * @param called the format of each finding's name, with {@code %s} for the affected object
      */
     private record Sought(Obstacle obstacle, String called) {}
 
@@ -29,7 +29,10 @@ final class NewObstacles {
                     new Sought(Obstacle.FIRES_ALWAYS, "always enabled %s"),
                     new Sought(Obstacle.GENERATED_KEY, "generated key column %s"));
 
-    /** A logical slot on the other side is where its reader needs it. */
+    /**
+     * The checks for the active side only. A logical slot on the inactive side is already where its
+     * consumer will need it.
+     */
     private static final List<Sought> ON_THE_SERVING =
             List.of(
                     new Sought(Obstacle.LOGICAL_SLOT, "slot %s"),
@@ -42,7 +45,7 @@ final class NewObstacles {
 
     private NewObstacles() {}
 
-    /** Those of both sides. */
+    /** Returns the blockers found on either side. */
     static List<Difference> between(
             Collection<String> databases, Question serving, Question follower)
             throws NodeException {

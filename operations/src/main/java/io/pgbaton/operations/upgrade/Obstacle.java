@@ -1,9 +1,9 @@
 package io.pgbaton.operations.upgrade;
 
 /**
- * What cannot be carried over to another major version while clients write, or only in part. The
- * new cluster begins as a copy; what changes after that arrives by logical replication, which has
- * rows of tables and nothing else.
+ * The pre-flight checks of a major upgrade. Each finds something that cannot be fully migrated
+ * while clients write. The new cluster begins as a copy, and later changes arrive by logical
+ * replication, which carries only table rows.
  */
 public enum Obstacle {
     NOT_LOGICAL(
@@ -14,8 +14,8 @@ public enum Obstacle {
             "select setting from pg_settings where name = 'wal_level' and setting <> 'logical'"),
 
     /**
-     * One for each database, and one to copy the data with. A move that is given up has the
-     * standbys follow through new slots, while they still use their old ones.
+     * Too few replication slots. One is needed for each database, and one for copying the data.
+     * After a rolled-back switch, the standbys get new slots while they still use their old ones.
      */
     FEW_SLOTS(
             Scope.CLUSTER,
@@ -48,7 +48,10 @@ public enum Obstacle {
              where most < needed\
             """),
 
-    /** One for each database, on whichever side follows. */
+    /**
+     * Too few logical replication workers. The inactive side, whichever it is, needs one for each
+     * database.
+     */
     FEW_WORKERS(
             Scope.CLUSTER,
             Weight.REFUSES,
@@ -63,7 +66,10 @@ public enum Obstacle {
                and setting::int < needed\
             """),
 
-    /** Their consumer would miss what was written between its last look and its new slot. */
+    /**
+     * Another application's logical slot. Its consumer would miss the changes between its last read
+     * and the creation of its new slot.
+     */
     LOGICAL_SLOT(
             Scope.CLUSTER,
             Weight.REFUSES,
@@ -75,7 +81,7 @@ public enum Obstacle {
                and slot_name !~ '^pgbaton_(upgrade|back)_'\
             """),
 
-    /** No logical slot can be made before they end. */
+    /** An open prepared transaction. No logical slot can be created until it ends. */
     PREPARED_TRANSACTION(
             Scope.CLUSTER,
             Weight.REFUSES,
@@ -83,7 +89,10 @@ public enum Obstacle {
             "end each in its database: commit prepared 'NAME', or rollback prepared 'NAME'",
             "select gid || ' of database ' || database from pg_prepared_xacts"),
 
-    /** What is written in the name of one counts as replicated, and is not passed on. */
+    /**
+     * A replication origin. Changes written under an origin count as replicated, and are not
+     * forwarded.
+     */
     ORIGIN(
             Scope.CLUSTER,
             Weight.REFUSES,
@@ -108,7 +117,10 @@ public enum Obstacle {
              where datname <> 'template0' and (not datallowconn or datconnlimit = -2)\
             """),
 
-    /** The slot holds WAL for as long as the new cluster is behind. */
+    /**
+     * A limit on the WAL that slots retain. The upgrade's slots need WAL for as long as the new
+     * cluster lags behind.
+     */
     LIMITED_SLOTS(
             Scope.CLUSTER,
             Weight.TELLS,
@@ -133,7 +145,10 @@ public enum Obstacle {
             "let the control role in (pg_hba.conf, and the right to connect), or agree to its contents with each move",
             ""),
 
-    /** The control role owns no tables, and so can publish none. */
+    /**
+     * Missing upgrade functions. Without them the control role, which owns no tables, cannot
+     * publish any.
+     */
     NO_FUNCTIONS(
             Scope.DATABASE,
             Weight.REFUSES,
@@ -141,7 +156,10 @@ public enum Obstacle {
             "run on the primary's host: pgbaton major-upgrade grants | psql (as the superuser)",
             "select 'pgbaton_upgrade.publish' where to_regprocedure('pgbaton_upgrade.anew()') is null"),
 
-    /** Once a table without is published, its updates fail on the server that has the clients. */
+    /**
+     * A table without a replica identity. Once it is published, updates to it fail on the active
+     * server.
+     */
     NO_KEY(
             Scope.DATABASE,
             Weight.REFUSES,
@@ -157,7 +175,10 @@ public enum Obstacle {
                                                     else false end)\
             """),
 
-    /** A whole row is looked for by comparing each of its columns. */
+    /**
+     * A column without an equality operator under {@code REPLICA IDENTITY FULL}, which locates a
+     * row by comparing all its columns.
+     */
     NO_EQUALITY(
             Scope.DATABASE,
             Weight.REFUSES,
@@ -181,7 +202,10 @@ public enum Obstacle {
                                                      and castmethod = 'b' and castcontext = 'i')))\
             """),
 
-    /** Version 18 refuses every update of such a table once it is published. */
+    /**
+     * A generated column in the replica identity. Version 18 rejects every update of such a table
+     * once it is published.
+     */
     GENERATED_KEY(
             Scope.DATABASE,
             Weight.REFUSES,
@@ -216,7 +240,10 @@ public enum Obstacle {
                and subname !~ '^pgbaton_(upgrade|back)$'\
             """),
 
-    /** What it has done arrives by itself, and it would do the same again. */
+    /**
+     * A trigger or rule that also fires on replicated rows. Its effects are replicated too, so they
+     * would be applied twice.
+     */
     FIRES_ALWAYS(
             Scope.DATABASE,
             Weight.REFUSES,
@@ -231,8 +258,8 @@ public enum Obstacle {
             """),
 
     /**
-     * 18 finds the words of a text by the database's own collation, earlier ones by the C
-     * library's.
+     * A stored {@code tsvector} column. Version 18 processes text for full text search with the
+     * database's own collation provider; earlier versions use the C library.
      */
     STORED_WORDS(
             Scope.DATABASE,
@@ -283,7 +310,7 @@ public enum Obstacle {
                and not exists (select from pg_index where indrelid = c.oid and indisprimary and indimmediate)\
             """),
 
-    /** They are higher on the new version. */
+    /** A column that stores transaction IDs, which are higher on the new version. */
     TRANSACTION_NUMBERS(
             Scope.DATABASE,
             Weight.TELLS,
@@ -296,7 +323,10 @@ public enum Obstacle {
              where kind = 'r'\
             """);
 
-    /** The cluster's own tables; its temporary ones belong to sessions, and are in no copy. */
+    /**
+     * Selects the application's tables and views. Temporary ones are excluded, because they belong
+     * to sessions and are never copied.
+     */
     private static final String TABLES =
             """
             with tables as (
@@ -310,7 +340,10 @@ public enum Obstacle {
                                     and d.deptype = 'e'))
             """;
 
-    /** How many databases go over: one that was created after the start does not. */
+    /**
+     * Counts the databases that the upgrade migrates. A database created after the start is not
+     * migrated.
+     */
     private static final String CARRIED =
             """
             with carried (count) as (
@@ -318,11 +351,11 @@ public enum Obstacle {
                 from pg_replication_slots where slot_name ~ '^pgbaton_(upgrade|back)_[0-9]+$')
             """;
 
-    /** What a question is put to. */
+    /** Where a check's query runs. */
     enum Scope {
-        /** One database for all. */
+        /** In one database, for the whole cluster. */
         CLUSTER,
-        /** Each database. */
+        /** In each database. */
         DATABASE
     }
 
@@ -338,7 +371,10 @@ public enum Obstacle {
     private final String names;
 
     /**
-     * @param names a query for what is concerned; empty: it shows elsewhere
+     * Creates a check.
+     *
+     * @param names a query for the names of the affected objects; empty if the condition is
+     *     detected elsewhere
      */
     Obstacle(Scope scope, Weight weight, String what, String advice, String names) {
         this.scope = scope;
@@ -348,27 +384,27 @@ public enum Obstacle {
         this.names = names;
     }
 
-    /** Whether the upgrade cannot begin with it. */
+    /** Returns whether this finding blocks the upgrade, as opposed to being informational. */
     public boolean refuses() {
         return weight == Weight.REFUSES;
     }
 
-    /** For people. */
+    /** Returns a short description of the finding, for the report. */
     public String what() {
         return what;
     }
 
-    /** What to do about it, or what becomes of it. */
+    /** Returns the remedy, or the consequence if there is nothing to fix. */
     public String advice() {
         return advice;
     }
 
-    /** Whether it is asked for there. */
+    /** Returns whether this check has a query to run in the given scope. */
     boolean asked(Scope where) {
         return scope == where && !names.isEmpty();
     }
 
-    /** Has a row for each thing that is concerned, by name. */
+    /** Returns the check's query, which yields one row with the name of each affected object. */
     String query() {
         return (names.contains("tables t") || names.contains("from tables") ? TABLES : "")
                 + (names.contains("from carried") ? CARRIED : "")

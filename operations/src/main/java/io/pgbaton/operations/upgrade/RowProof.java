@@ -18,29 +18,38 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the rows of both sides while clients write, piece by piece ({@code rows.sql}). A piece's
- * hash is taken where it is written to, and a mark is sent after it. Once that has arrived, the
- * other side has to have the same. If it has not, although the piece stood still all the time, rows
- * are missing there, or are others.
+ * Compares the rows on both sides of a major upgrade while clients write, in key ranges called
+ * pieces ({@code rows.sql}). Each piece is hashed on the active side, and then a mark is sent
+ * through logical replication. Once the mark has arrived, the inactive side must have the same
+ * hash. If it does not, although the piece did not change in the meantime, rows are missing or
+ * different there.
  */
 public final class RowProof {
 
-    /** How many rows a piece has: a hash of them takes some milliseconds. */
+    /** The maximum number of rows in a piece. Hashing that many takes a few milliseconds. */
     private static final int SIZE = 10_000;
 
     /** How long one batch may keep the primary busy. */
     private static final int BATCH_MILLIS = 300;
 
-    /** So many pieces are made at once. */
+    /** The maximum number of pieces created in one call. */
     private static final int MANY = 500;
 
-    /** So often a piece is looked at until it stands still. */
+    /**
+     * How often a piece that keeps changing is compared before it is left for the final comparison.
+     */
     private static final int TRIES = 5;
 
-    /** What is left is compared while clients wait, if one side takes no longer for it. */
+    /**
+     * The longest time that one side may need for the remaining pieces, which are compared while
+     * clients wait.
+     */
     private static final int LAST_MILLIS = 300;
 
-    /** Then so long is spent besides on what was equal once, and has not rested since. */
+    /**
+     * The additional time, while clients wait, for pieces that were once equal but have kept
+     * changing since.
+     */
     private static final int SPARE_MILLIS = 50;
 
     private static final String ROWS_OF = "rows of ";
@@ -51,10 +60,10 @@ public final class RowProof {
     private final SideDatabases serving;
     private final SideDatabases follower;
 
-    /** A hash of some rows; null where there is no such table. */
+    /** The hash of one key range of a table. The hash is null if the table does not exist. */
     private record Piece(String table, String number, @Nullable String sum) {}
 
-    /** The pieces whose turn it is, and what their hashes took. */
+    /** The next pieces to compare, and the time that each hash took. */
     private record Batch(List<Piece> pieces, String millis) {}
 
     public RowProof(SideDatabases serving, SideDatabases follower) {
@@ -63,11 +72,12 @@ public final class RowProof {
     }
 
     /**
-     * Compares what was not compared yet, tables that have another shape on either side, and what
-     * somebody has written to on the other one.
+     * Compares the pieces that have not been compared yet, the tables whose structure has changed
+     * on either side, and the tables that were written to on the inactive side.
      *
-     * @param again whether also what was not found equal, has grown, or is not replicated
-     * @param wanted whether it is to go on
+     * @param again whether also to repeat the comparison of tables that were not found equal, have
+     *     grown, or are not replicated
+     * @param wanted returns false when the comparison should stop
      */
     public void run(boolean again, BooleanSupplier wanted) throws NodeException {
         if (!SchemaChanges.remembered(serving::ask, follower::ask)) {
@@ -89,10 +99,10 @@ public final class RowProof {
                             .formatted(MANY, SIZE, serving.sortsLike(follower, database));
             while (wanted.getAsBoolean()
                     && !Objects.equals(serving.ask(database, divide).single(), "0")) {
-                // The next tables.
+                // // Each call divides more tables into pieces.
             }
             while (wanted.getAsBoolean() && batch(database, false)) {
-                // The next pieces.
+                // // Each call compares one batch of pieces.
             }
             if (!written.isEmpty()) {
                 List<String> equal = new ArrayList<>(written);
@@ -120,10 +130,11 @@ public final class RowProof {
     }
 
     /**
-     * Looks once more at what was found equal, the newest rows first and a batch of each database
-     * in turn: the replication can have left changes out since, in ways that nobody has seen.
+     * Rechecks the pieces that were found equal, because replication may have skipped changes
+     * unnoticed since then. Starts with the newest rows, and takes one batch from each database in
+     * turn.
      *
-     * @param wanted whether it is to go on
+     * @param wanted returns false when the comparison should stop
      */
     public void onceMore(BooleanSupplier wanted) throws NodeException {
         if (!SchemaChanges.remembered(serving::ask, follower::ask)) {
@@ -135,7 +146,7 @@ public final class RowProof {
         }
         while (!turns.isEmpty() && wanted.getAsBoolean()) {
             String database = turns.removeFirst();
-            // What seems to differ may have changed and changed back, and gets its other tries.
+            // // Retry differing pieces first, because they may have changed and changed back.
             if (batch(database, false) || batch(database, true)) {
                 turns.addLast(database);
             }
@@ -143,10 +154,11 @@ public final class RowProof {
     }
 
     /**
-     * Compares what is left, now that nobody writes and the other side has everything.
+     * Compares the remaining pieces, once writes have stopped and the inactive side has applied all
+     * changes.
      *
-     * @param agreed what may differ, by name
-     * @return tables that have other rows there
+     * @param agreed the names of the accepted differences
+     * @return the tables whose rows differ
      */
     public List<Difference> last(Collection<String> agreed) throws NodeException {
         List<Difference> others = new ArrayList<>();
@@ -169,7 +181,9 @@ public final class RowProof {
         return others;
     }
 
-    /** The tables of a database whose rows some of these names stand for. */
+    /**
+     * Returns the tables of a database whose row differences are among the given difference names.
+     */
     static List<String> tablesOf(String database, Collection<String> names) {
         int after = SchemaChanges.in(database, "").length();
         return names.stream()
@@ -182,7 +196,7 @@ public final class RowProof {
     /**
      * A table that is not known to have the same rows on both sides.
      *
-     * @param millis what another look takes; null: nobody has looked
+     * @param millis how long another comparison would take; null if the table has not been compared
      */
     record Doubt(String table, boolean other, @Nullable Integer millis) {
 
@@ -192,7 +206,8 @@ public final class RowProof {
     }
 
     /**
-     * Also the tables that have another shape on the side that follows than they were seen with.
+     * Returns the unverified tables of a database, including those whose structure has changed on
+     * the inactive side since they were compared.
      */
     static List<Doubt> doubts(
             SchemaChanges.Question serving, SchemaChanges.Question follower, String database)
@@ -219,9 +234,10 @@ public final class RowProof {
     }
 
     /**
-     * Why the sides should not change places for it; what moves is left until nobody writes.
+     * Returns the row differences that block a switch. Unverified tables do not block it if they
+     * can be compared quickly enough once writes have stopped.
      *
-     * @param doubts of each database
+     * @param doubts the unverified tables, by database
      */
     static List<Difference> differences(Map<String, List<Doubt>> doubts) {
         boolean late =
@@ -243,7 +259,7 @@ public final class RowProof {
         return found;
     }
 
-    /** What people call the rows of a table by, to agree that they differ. */
+    /** Returns the name by which an operator accepts a difference in a table's rows. */
     static String name(String database, String table) {
         return ROWS_OF + SchemaChanges.in(database, table);
     }
@@ -254,7 +270,8 @@ public final class RowProof {
         if (ours.isEmpty()) {
             return false;
         }
-        // No clock's: one that was set back could name a mark that has arrived long ago.
+        // // Use a random mark, not a timestamp: after a clock is set back, an old mark could be
+        // mistaken for this one.
         long mark = UUID.randomUUID().getMostSignificantBits();
         serving.mark(mark);
         if (!follower.has(mark, ARRIVAL)) {

@@ -15,13 +15,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients would notice of one side of an upgrade, beside the rows that it gets from the other.
+ * The client-visible state of one side of a major upgrade, apart from the replicated rows.
  *
- * @param sums of each thing in the catalogs that has changed since the copy was made, as it is now
- * @param leftOut what has rows that do not go to the other side
- * @param written tables that others have written to while it did not serve
- * @param letIn whom its {@code pg_hba.conf} lets in from other hosts
- * @param clients how many it takes at most
+ * @param sums the current hash of each catalog object that has changed since the copy was made
+ * @param leftOut the tables whose rows are not replicated to the other side
+ * @param written the tables that other sessions wrote to while this side was inactive
+ * @param letIn the remote clients that its {@code pg_hba.conf} accepts
+ * @param clients its {@code max_connections}
  */
 record SchemaChanges(
         Map<String, String> sums,
@@ -30,7 +30,10 @@ record SchemaChanges(
         Set<String> letIn,
         int clients) {
 
-    /** For an upgrade that an earlier release has begun: its functions know less, and are left. */
+    /**
+     * The query for an upgrade that an earlier release of pgbaton started. That release's functions
+     * detect less, and are left in place.
+     */
     private static final String EARLIER =
             "select name, sum from pgbaton_upgrade.changes() where name <> 'event trigger pgbaton_upgrade'";
 
@@ -41,16 +44,16 @@ record SchemaChanges(
         letIn = Set.copyOf(letIn);
     }
 
-    /** Asks a database of the side's primary. */
+    /** Runs a query in a database of one side's primary. */
     @FunctionalInterface
     interface Question {
         Rows ask(String database, String sql) throws NodeException;
     }
 
     /**
-     * What stands against the other side's taking over, as their primaries tell it.
+     * Compares both sides' primaries, and returns the differences that block a switch.
      *
-     * @param databases that both have
+     * @param databases the databases that exist on both sides
      */
     static List<Difference> between(
             Collection<String> databases, Question serving, Question follower)
@@ -87,7 +90,7 @@ record SchemaChanges(
         return found.stream().filter(difference -> named.add(difference.name())).toList();
     }
 
-    /** Of the roles that both sides have. */
+    /** Returns the roles that exist on both sides with different password secrets. */
     private static List<Difference> passwords(Question serving, Question follower)
             throws NodeException {
         String query = "select name, sum from pgbaton_upgrade.passwords()";
@@ -99,7 +102,7 @@ record SchemaChanges(
                 .toList();
     }
 
-    /** Its last column by its first one; empty for null. */
+    /** Maps the first column of each row to its last column, with an empty string for null. */
     static Map<String, String> byName(Rows rows) {
         Map<String, String> sums = new TreeMap<>();
         for (List<@Nullable String> row : rows.values()) {
@@ -108,12 +111,18 @@ record SchemaChanges(
         return sums;
     }
 
-    /** Whether both sides know how they were when they were alike. */
+    /**
+     * Returns whether both sides have recorded the baseline of their catalogs, from when they were
+     * identical.
+     */
     static boolean remembered(Question one, Question other) throws NodeException {
         return known(one).isPresent() && known(other).isPresent();
     }
 
-    /** What this side's catalogs have; empty where an earlier release has remembered them. */
+    /**
+     * Returns the catalog columns that this side's version has, or empty if an earlier release of
+     * pgbaton recorded the baseline.
+     */
     private static Optional<String> known(Question side) throws NodeException {
         String there = "select to_regprocedure('pgbaton_upgrade.known()') is not null";
         if (!side.ask(ControlSession.DATABASE, there).isTrue()) {
@@ -164,17 +173,20 @@ record SchemaChanges(
                 .toList();
     }
 
-    /** The first of its columns. */
+    /** Returns the values of the first column. */
     static List<String> column(Rows rows) {
         return rows.values().stream().map(row -> String.valueOf(row.getFirst())).toList();
     }
 
-    /** Roles are of all databases, and told by that one. */
+    /**
+     * Appends the database to an object's name, except for database postgres, which also reports
+     * cluster-wide objects such as roles.
+     */
     static String in(String database, @Nullable String name) {
         return database.equals(ControlSession.DATABASE) ? "" + name : name + " in " + database;
     }
 
-    /** The names that have another hash on the other side, or none. */
+    /** Returns the names whose hashes differ between the sides, or that exist on only one side. */
     static Set<String> unequal(Map<String, String> here, Map<String, String> there) {
         Set<String> names = new TreeSet<>(here.keySet());
         names.addAll(there.keySet());
@@ -182,7 +194,10 @@ record SchemaChanges(
         return names;
     }
 
-    /** Why the side that follows cannot take the place of this one; empty: it can. */
+    /**
+     * Returns the differences that prevent the inactive side from replacing this one, or an empty
+     * list if there are none.
+     */
     List<Difference> against(SchemaChanges follower) {
         List<Difference> found = new ArrayList<>();
         unequal(sums, follower.sums)

@@ -18,12 +18,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Takes the schema of a server on this host, without data, where a major upgrade takes the cluster:
- * through pg_upgrade, and into the publications of both versions.
+ * Rehearses a major upgrade with the schema of a server on this host, without its data. Runs
+ * pg_upgrade on the schema, and publishes it on both versions.
  */
 public final class SchemaRehearsal {
 
-    /** PostgreSQL's least for the log. */
+    /**
+     * The WAL size of the temporary servers, equal to PostgreSQL's default {@code min_wal_size}.
+     */
     private static final int MEGABYTES = 80;
 
     private static final String SUPERUSER = "select rolname from pg_roles where oid = 10";
@@ -31,7 +33,10 @@ public final class SchemaRehearsal {
     private static final String DATABASES =
             "select datname from pg_database where datallowconn and not datistemplate order by 1";
 
-    /** New databases have the locale of that one, unless they were given another. */
+    /**
+     * Builds the initdb options for the locale of template1, which new databases inherit by
+     * default.
+     */
     private static final String LOCALE =
             """
             select concat_ws(chr(10), '--encoding=' || pg_encoding_to_char(encoding),
@@ -54,12 +59,16 @@ public final class SchemaRehearsal {
     private final Set<String> found = new LinkedHashSet<>();
 
     /**
-     * @param old where the first of its servers goes; the rest goes beside it
-     * @param reach how {@code psql} gets to the server as a superuser, by its variables
+     * Prepares a rehearsal.
+     *
+     * @param old the data directory of the first temporary server; all other files are created next
+     *     to it
+     * @param reach the environment variables with which {@code psql} connects to the server as a
+     *     superuser
      * @param control the cluster's control role
-     * @param from the major version that the server has
-     * @param to the one that it is to have
-     * @param progress told what is done now
+     * @param from the server's current major version
+     * @param to the target major version
+     * @param progress called with a description of each step
      */
     public SchemaRehearsal(
             Path old,
@@ -77,10 +86,11 @@ public final class SchemaRehearsal {
     }
 
     /**
-     * Does it. No server of it runs afterwards; what they have written is still there.
+     * Runs the rehearsal. Stops its temporary servers afterwards, but leaves their files.
      *
-     * @param system the number that the cluster's servers have
-     * @return what the upgrade would stumble over, in PostgreSQL's words; empty: over nothing
+     * @param system the cluster's system identifier
+     * @return PostgreSQL's messages about the problems that the upgrade would hit; empty if there
+     *     are none
      */
     public List<String> run(String system) {
         progress.accept("reads the schema of the server on this host");
@@ -152,7 +162,7 @@ public final class SchemaRehearsal {
         execute(server, superuser, file);
     }
 
-    /** What went wrong is told, and the rest done. */
+    /** Runs an SQL script, collecting its errors and warnings without stopping at them. */
     private void execute(CopyServer server, String superuser, Path file) {
         server.execute(superuser, "postgres", file, "--output=/dev/null")
                 .output()

@@ -26,30 +26,48 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
- * The databases of one side's primary: what is published there, and what they subscribe to. All of
- * it by the functions of {@code grants.sql}, which the control role may call.
+ * Manages the publications and subscriptions in the databases of one side's primary during a major
+ * upgrade. Uses the functions of {@code grants.sql}, which the control role may call.
  */
 public final class SideDatabases implements AutoCloseable {
 
-    /** What the new side reads from the old one until they change places. */
+    /**
+     * The name of the publication through which the new side replicates from the old one until the
+     * switchover.
+     */
     public static final String FORTH = "pgbaton_upgrade";
 
-    /** What the side that served reads from the one that serves. */
+    /**
+     * The name of the publication through which the old side replicates from the new one after the
+     * switchover.
+     */
     public static final String BACK = "pgbaton_back";
 
-    /** Holds the log for the copy that becomes the new side, until that has replayed it. */
+    /**
+     * The slot that retains WAL for the base backup that becomes the new side, until the backup has
+     * replayed it.
+     */
     public static final String COPY_SLOT = "pgbaton_upgrade_copy";
 
-    /** No client's, so that a standstill leaves it alone; and not the one that holds the lock. */
+    /**
+     * The sessions' application name. It marks them as pgbaton's, so that a switchover does not
+     * terminate them as clients, but differs from that of the locked session.
+     */
     private static final String APPLICATION_NAME = ControlSession.APPLICATION_NAME + "-side";
 
     private static final String DATABASES =
             "select datname, oid from pg_database where datallowconn and not datistemplate";
 
-    /** One that was created since is told by the catalogs, and has nothing to be asked. */
+    /**
+     * Tests whether a database takes part in the upgrade. One that was created later lacks the
+     * functions, and is reported by the catalog comparison.
+     */
     private static final String OURS = "select to_regnamespace('pgbaton_upgrade') is not null";
 
-    /** A fenced side takes no client's writes, and lets no commit end that waits for standbys. */
+    /**
+     * Lets a session write on a fenced side, which is read-only by default and never completes a
+     * commit that waits for standbys.
+     */
     private static final String WRITES =
             "set default_transaction_read_only = off; set synchronous_commit = local;"
                     + " set client_min_messages = warning";
@@ -62,7 +80,10 @@ public final class SideDatabases implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final Duration DROP = Duration.ofSeconds(10);
 
-    /** An index of a large table takes hours. */
+    /**
+     * The timeout for long maintenance statements. Rebuilding an index of a large table takes
+     * hours.
+     */
     private static final Duration LONG = Duration.ofDays(1);
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -80,18 +101,18 @@ public final class SideDatabases implements AutoCloseable {
     }
 
     /**
-     * Under which name the side that does not serve publishes: for the way back once it serves, and
-     * to see who else writes there until then.
+     * Returns the name under which the inactive side publishes. The publication enables the switch
+     * back once that side is active, and until then reveals other writers on it.
      */
     public static String wayBack(MajorUpgrade order) {
         return order.moved() ? FORTH : BACK;
     }
 
     /**
-     * Connects to each. Sessions of a decider that was outlived are ended first; it opens no
-     * others, since the lease is checked once one stands.
+     * Connects to each database of a node. First terminates the sessions of any superseded decider,
+     * which cannot open new ones because the lease is checked after each connect.
      *
-     * @param timeout of each statement
+     * @param timeout the timeout for each statement
      * @param guard checks the lease
      */
     public static SideDatabases open(
@@ -140,9 +161,10 @@ public final class SideDatabases implements AutoCloseable {
     }
 
     /**
-     * Publishes all tables, and holds what changes from now on.
+     * Publishes all tables, and creates a logical slot in each database to retain their changes
+     * from now on.
      *
-     * @return from where on all of it is held
+     * @return the LSN from which the changes of all databases are retained
      */
     public Lsn publish(String name) throws NodeException {
         withdraw(name);
@@ -160,7 +182,7 @@ public final class SideDatabases implements AutoCloseable {
         return last;
     }
 
-    /** Publishes nothing under this name any more, and holds nothing for it. */
+    /** Drops the named publication and its logical slot in each database. */
     public void withdraw(String name) throws NodeException {
         for (String database : sessions.keySet()) {
             drop(database, slot(name, database));
@@ -168,12 +190,15 @@ public final class SideDatabases implements AutoCloseable {
         }
     }
 
-    /** Holds nothing for the copy any more. */
+    /** Drops the slot that retains WAL for the base backup. */
     public void dropCopySlot() throws NodeException {
         drop(ControlSession.DATABASE, COPY_SLOT);
     }
 
-    /** Whoever reads from it still is ended, and takes a moment to let it go. */
+    /**
+     * Drops a slot. Terminates any process that still uses it, and retries until the slot is
+     * released.
+     */
     private void drop(String database, String slot) throws NodeException {
         String is = " from pg_replication_slots where slot_name = " + Sql.literal(slot);
         long until = System.nanoTime() + DROP.toNanos();
@@ -188,7 +213,7 @@ public final class SideDatabases implements AutoCloseable {
         }
     }
 
-    /** Follows another side's primary from there on. */
+    /** Subscribes each database to the other side's primary, starting at the given LSN. */
     public void subscribe(String name, ClusterSpec other, String publisher, Lsn since)
             throws NodeException {
         for (String database : sessions.keySet()) {
@@ -206,8 +231,9 @@ public final class SideDatabases implements AutoCloseable {
     }
 
     /**
-     * Says what its configuration lacks to follow, and to serve later: the server would only begin
-     * again and again, or fail when clients wait.
+     * Throws if the server has too few workers, slots or WAL senders to subscribe now and to be
+     * active later. Otherwise replication would restart endlessly, or the switch would fail while
+     * clients wait.
      */
     public void requireRoom() throws NodeException {
         List<String> lacks = new ArrayList<>();
@@ -224,14 +250,16 @@ public final class SideDatabases implements AutoCloseable {
         }
     }
 
-    /** Follows nobody under this name any more. */
+    /** Drops the named subscription in each database. */
     public void unsubscribe(String name) throws NodeException {
         for (String database : sessions.keySet()) {
             ask(database, call("unsubscribe", name));
         }
     }
 
-    /** Remembers how everything is that has to be the same on both sides. */
+    /**
+     * Records the baseline of the catalogs, against which later changes on both sides are compared.
+     */
     public void remember() throws NodeException {
         for (String database : sessions.keySet()) {
             ask(database, "select pgbaton_upgrade.remember()");
@@ -239,7 +267,10 @@ public final class SideDatabases implements AutoCloseable {
         Templates.remember(this::askAny);
     }
 
-    /** Nothing is known yet of the rows of a side that has begun to follow this one. */
+    /**
+     * Discards the results of the row comparison, because the other side has only just begun to
+     * replicate from this one.
+     */
     public void compareAnew() throws NodeException {
         for (String database : sessions.keySet()) {
             ask(database, "select pgbaton_upgrade.anew()");
@@ -247,9 +278,11 @@ public final class SideDatabases implements AutoCloseable {
     }
 
     /**
-     * Why another side should not take the place of this one, as far as rows do not tell.
+     * Returns the differences that prevent the other side from replacing this one, without
+     * comparing any further rows.
      *
-     * @param databases to look at; what all of them share counts to {@code postgres}
+     * @param databases the databases to compare; cluster-wide objects are compared in {@code
+     *     postgres}
      */
     public List<Difference> against(SideDatabases follower, Set<String> databases)
             throws NodeException {
@@ -260,10 +293,10 @@ public final class SideDatabases implements AutoCloseable {
     }
 
     /**
-     * Keeps others from writing here, or notes it, and has all changes of the side that serves
-     * applied.
+     * Sets this side up as the inactive one: prevents or records other sessions' writes, and lets
+     * all changes from the active side be applied.
      *
-     * @param name that it publishes under, for that
+     * @param name the publication through which other sessions' writes are detected
      */
     public void follow(String name) throws NodeException {
         ask(ControlSession.DATABASE, "select pgbaton_upgrade.release()");
@@ -273,7 +306,9 @@ public final class SideDatabases implements AutoCloseable {
         each("follow", name);
     }
 
-    /** From where on its changes are held for others, in each database. */
+    /**
+     * Returns the LSN from which the named publication's slots retain changes in every database.
+     */
     public Lsn held(String name) throws NodeException {
         return Lsn.parse(String.valueOf(ask(ControlSession.DATABASE, slots(name, "max")).single()));
     }
@@ -295,10 +330,11 @@ public final class SideDatabases implements AutoCloseable {
     }
 
     /**
-     * Takes that back: it is to serve now.
+     * Undoes {@link #follow}, because this side is about to become active.
      *
-     * @param name that it publishes under
-     * @throws NodeException also where somebody has written here since
+     * @param name the name of this side's publication
+     * @throws NodeException if a statement fails, or another session has written to this side in
+     *     the meantime
      */
     public void lead(String name) throws NodeException {
         each("lead", name);
@@ -316,7 +352,9 @@ public final class SideDatabases implements AutoCloseable {
         }
     }
 
-    /** For each database, a text that is another one after any change of either side's catalogs. */
+    /**
+     * Returns a fingerprint for each database that changes whenever either side's catalogs change.
+     */
     public Map<String, String> catalogs(SideDatabases follower) throws NodeException {
         Map<String, String> catalogs = new TreeMap<>();
         for (SideDatabases side : List.of(this, follower)) {
@@ -328,12 +366,15 @@ public final class SideDatabases implements AutoCloseable {
         return catalogs;
     }
 
-    /** How its log is archived. */
+    /** Returns the server's {@code archive_command}. */
     public String archiveCommand() throws NodeException {
         return String.valueOf(ask(ControlSession.DATABASE, "show archive_command").single());
     }
 
-    /** Writes a mark into each database, after all that was committed there. */
+    /**
+     * Commits a mark in each database. Logical replication delivers it after all earlier commits in
+     * that database.
+     */
     public void mark(long mark) throws NodeException {
         for (String database : sessions.keySet()) {
             ask(
@@ -345,7 +386,7 @@ public final class SideDatabases implements AutoCloseable {
         }
     }
 
-    /** Whether a mark comes to each of them in time. */
+    /** Waits for a mark, and returns whether it arrived in every database within the timeout. */
     boolean has(long mark, Duration within) throws NodeException {
         long until = System.nanoTime() + within.toNanos();
         while (!without(mark).isEmpty()) {
@@ -357,7 +398,7 @@ public final class SideDatabases implements AutoCloseable {
         return true;
     }
 
-    /** The databases that a mark has not come to yet. */
+    /** Returns the databases in which a mark has not arrived yet. */
     public List<String> without(long mark) throws NodeException {
         List<String> without = new ArrayList<>();
         for (String database : sessions.keySet()) {
@@ -373,7 +414,7 @@ public final class SideDatabases implements AutoCloseable {
         return without;
     }
 
-    /** Has the sequences stand where those of the other side do. */
+    /** Sets all sequences to the values that they have on the other side. */
     public void takeSequences(SideDatabases from) throws NodeException {
         for (String database : sessions.keySet()) {
             Rows found =
@@ -391,8 +432,8 @@ public final class SideDatabases implements AutoCloseable {
     }
 
     /**
-     * Builds indexes anew whose order is that of another version of ICU or the C library: they came
-     * with the copy, and would miss rows.
+     * Rebuilds the indexes that were sorted by a different version of ICU or the C library. They
+     * were copied from the other side, and would miss rows here.
      */
     public void sortLike(SideDatabases from) throws NodeException {
         for (String database : sessions.keySet()) {
@@ -412,19 +453,25 @@ public final class SideDatabases implements AutoCloseable {
         }
     }
 
-    /** Has the planner know all tables: clients would find it slow otherwise. */
+    /**
+     * Analyzes the tables that lack planner statistics, because clients' queries would be slow
+     * otherwise.
+     */
     public void analyze() throws NodeException {
         for (String database : sessions.keySet()) {
             session(database).query("select pgbaton_upgrade.analyze_rest()", LONG);
         }
     }
 
-    /** Empties what is pgbaton's own, and came with the copy. */
+    /** Truncates pgbaton's own marker and heartbeat tables, whose rows came with the copy. */
     public void forget() throws NodeException {
         ask(ControlSession.DATABASE, "truncate pgbaton.epoch, pgbaton.heartbeat");
     }
 
-    /** Leaves nothing of the upgrade, also where some of it is gone already. */
+    /**
+     * Drops all slots, subscriptions, publications and schemas of the upgrade, even if some are
+     * already gone.
+     */
     public void clear() throws NodeException {
         for (String database : sessions.keySet()) {
             for (String name : List.of(FORTH, BACK)) {
@@ -450,19 +497,22 @@ public final class SideDatabases implements AutoCloseable {
         return name + "_" + oids.get(database);
     }
 
-    /** Their names. */
+    /** Returns the names of the databases that take part in the upgrade. */
     Set<String> databases() {
         return sessions.keySet();
     }
 
-    /** Whether text has the same order on both sides. */
+    /** Returns whether both sides sort a database's text in the same order. */
     boolean sortsLike(SideDatabases other, String database) throws NodeException {
         String collations = "select (versions - 'letters')::text from pgbaton_upgrade.collations()";
         return Objects.equals(
                 ask(database, collations).single(), other.ask(database, collations).single());
     }
 
-    /** Also one that nobody is to stay connected to. */
+    /**
+     * Runs a query in any database. Uses a short-lived connection if the database has no open
+     * session, as with a template.
+     */
     private Rows askAny(String database, String sql) throws NodeException {
         return sessions.containsKey(database) ? ask(database, sql) : briefly.ask(database, sql);
     }

@@ -14,12 +14,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the side that does not serve keeps up, as the primaries of both tell it now.
+ * A snapshot of how well the inactive side of a major upgrade keeps up, as reported by both sides'
+ * primaries.
  *
- * @param behind how many bytes of the serving primary's log it has not confirmed; null: nobody says
- * @param following its nodes that follow: its primary the other one, and the rest its primary
- * @param against why it could not take over, as far as that can be seen without trying
- * @param compared how many tables are known to have the same rows; null: nobody says
+ * @param behind the bytes of the active primary's WAL that the inactive side has not confirmed;
+ *     null if unknown
+ * @param following the inactive side's nodes that are replicating: its primary from the active
+ *     primary, and its standbys from its primary
+ * @param against the reasons why it could not become active, as far as they are visible without
+ *     trying
+ * @param compared the progress of the row comparison; null if unknown
  */
 public record SideLook(
         @Nullable Long behind,
@@ -28,13 +32,13 @@ public record SideLook(
         @Nullable Compared compared) {
 
     /**
-     * How far the comparison of rows is.
+     * The progress of the row comparison.
      *
-     * @param equal how many tables have the same rows on both sides
+     * @param equal the number of tables with the same rows on both sides
      */
     public record Compared(long tables, long equal) {}
 
-    /** So much arrives while a switchover waits for it. */
+    /** The largest replication lag, in bytes, that can be caught up while a switchover waits. */
     private static final long NEAR = 64L << 20;
 
     private static final String STANDBYS =
@@ -45,16 +49,16 @@ public record SideLook(
         against = List.copyOf(against);
     }
 
-    /** A look that tells nothing of rows. */
+    /** Creates a snapshot without row comparison results. */
     public SideLook(@Nullable Long behind, List<String> following, List<String> against) {
         this(behind, following, against, null);
     }
 
     /**
-     * Asks them; changes nothing.
+     * Queries both sides' primaries. Changes nothing.
      *
-     * @param serving the cluster file that is in force
-     * @param timeout for each question
+     * @param serving the current cluster file
+     * @param timeout the timeout for each query
      */
     public static SideLook of(
             NodeDialer dialer, ClusterSpec serving, MajorUpgrade order, Duration timeout) {
@@ -121,7 +125,7 @@ public record SideLook(
         return new Compared(tables, equal);
     }
 
-    /** Why the changes do not go there; empty: they do. */
+    /** Returns why changes are not reaching the inactive side, or an empty list if they are. */
     private static List<String> apart(
             SideSlots slots, MajorUpgrade order, SchemaChanges.Question follower)
             throws NodeException {

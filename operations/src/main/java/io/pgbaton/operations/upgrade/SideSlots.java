@@ -19,19 +19,20 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the serving primary keeps for the side that does not serve: a slot for each database.
+ * The logical slots, one for each database, in which the active primary retains changes for the
+ * inactive side of a major upgrade.
  *
- * @param held how much of its log, for people
+ * @param held the amount of retained WAL, formatted for display
  */
 public record SideSlots(List<Slot> slots, String held) {
 
     /**
-     * One of them.
+     * The logical slot of one database.
      *
-     * @param behind how many bytes of the log are not confirmed
-     * @param lost why the slot was invalidated; null: it is valid
-     * @param read whether somebody reads there now
-     * @param confirmed up to where
+     * @param behind the bytes of WAL that the consumer has not confirmed
+     * @param lost why the slot was invalidated; null if it is valid
+     * @param read whether a consumer is connected
+     * @param confirmed the LSN up to which the consumer has confirmed
      */
     record Slot(String database, long behind, @Nullable String lost, boolean read, Lsn confirmed) {}
 
@@ -44,11 +45,14 @@ public record SideSlots(List<Slot> slots, String held) {
               from pg_replication_slots s where slot_name ~ %s and confirmed_flush_lsn is not null
              order by database""";
 
-    /** An earlier release's functions do not. */
+    /**
+     * Tests whether {@code pgbaton_upgrade.following()} exists. An earlier release of pgbaton did
+     * not install it.
+     */
     private static final String TELLS =
             "select to_regprocedure('pgbaton_upgrade.following()') is not null";
 
-    /** What the side that follows says of each database. */
+    /** Selects the replication status of each database on the inactive side. */
     private static final String FOLLOWING =
             "select database, runs, words, until from pgbaton_upgrade.following()";
 
@@ -57,9 +61,9 @@ public record SideSlots(List<Slot> slots, String held) {
     }
 
     /**
-     * Asks it; changes nothing.
+     * Reads the slots from the active primary. Changes nothing.
      *
-     * @param serving the cluster file that is in force
+     * @param serving the current cluster file
      */
     public static SideSlots of(
             NodeDialer dialer, ClusterSpec serving, MajorUpgrade order, Duration timeout)
@@ -99,17 +103,23 @@ public record SideSlots(List<Slot> slots, String held) {
         }
     }
 
-    /** How many bytes of the log are not confirmed; null where nothing is kept. */
+    /** Returns the largest amount of unconfirmed WAL in bytes, or null if there is no slot. */
     public @Nullable Long behind() {
         return slots.stream().map(Slot::behind).max(Long::compare).orElse(null);
     }
 
-    /** Whether some of what is to be read next is gone. */
+    /**
+     * Returns whether any slot was invalidated, so that changes which the inactive side needs are
+     * gone.
+     */
     public boolean lost() {
         return slots.stream().anyMatch(slot -> slot.lost() != null);
     }
 
-    /** Why the other side cannot go on reading: what invalidated a slot, or that none is left. */
+    /**
+     * Returns why the inactive side cannot continue to replicate: the cause of a slot's
+     * invalidation, or that no slot is left.
+     */
     public String lossCause() {
         return slots.stream()
                 .map(Slot::lost)
@@ -118,24 +128,27 @@ public record SideSlots(List<Slot> slots, String held) {
                 .orElse("its replication slots were dropped");
     }
 
-    /** Another text once more of the log is confirmed. */
+    /** Returns a fingerprint that changes whenever more WAL is confirmed. */
     public String confirmed() {
         return slots.stream()
                 .map(slot -> slot.confirmed().toString())
                 .collect(Collectors.joining());
     }
 
-    /** Those whose changes are kept. */
+    /** Returns the databases that have a slot. */
     List<String> databases() {
         return slots.stream().map(Slot::database).toList();
     }
 
-    /** The databases whose changes nobody reads now. */
+    /** Returns the databases whose slot has no connected consumer. */
     public List<String> unread() {
         return slots.stream().filter(slot -> !slot.read()).map(Slot::database).toList();
     }
 
-    /** Asks the primary that follows why it does not apply changes; empty: no reason is known. */
+    /**
+     * Queries the inactive side's primary for why it does not apply changes. Returns an empty
+     * string if no reason is known.
+     */
     public String complaints(
             NodeDialer dialer, ClusterSpec other, MajorUpgrade order, Duration timeout)
             throws NodeException {
@@ -145,8 +158,9 @@ public record SideSlots(List<Slot> slots, String held) {
     }
 
     /**
-     * Why changes are not applied: what the server that follows has said of the next ones. Its
-     * complaints of those that were confirmed since are over. Empty: none are known.
+     * Returns the errors that the inactive side's primary has reported for changes that are still
+     * unconfirmed, or an empty string if none is known. Errors about changes that were confirmed
+     * since are ignored.
      */
     String complaints(SchemaChanges.Question follower, String name) throws NodeException {
         if (!follower.ask(ControlSession.DATABASE, TELLS).isTrue()) {

@@ -11,15 +11,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The databases that new ones are copied from. Whoever stays connected there stops {@code create
- * database}, so they have no replication, and are compared in short visits ({@code template.sql}).
+ * Compares template databases during a major upgrade. An open connection to a template blocks
+ * {@code create database}, so templates are not replicated, and are compared over short-lived
+ * connections ({@code template.sql}).
  */
 final class Templates {
 
-    /** Their copies have it, too, and must not look like databases that take part. */
+    /**
+     * The schema of the upgrade's functions in a template. It has its own name because new
+     * databases inherit it, and must not appear to take part in the upgrade.
+     */
     static final String SCHEMA = "pgbaton_template";
 
-    /** Whether a superuser has run the grants there. */
+    /** Tests whether a superuser has run the upgrade's grants in a template. */
     static final String GRANTED = "select to_regnamespace('" + SCHEMA + "') is not null";
 
     static final String DATABASES =
@@ -29,7 +33,7 @@ final class Templates {
 
     private Templates() {}
 
-    /** Remembers how their catalogs are, where pgbaton is let in. */
+    /** Records the baseline of the catalogs in each template that pgbaton can access. */
     static void remember(Question side) throws NodeException {
         for (String database : names(side, DATABASES)) {
             if (granted(side, database)) {
@@ -38,7 +42,10 @@ final class Templates {
         }
     }
 
-    /** Leaves nothing of the upgrade in them, nor in the databases that were copied from them. */
+    /**
+     * Drops the upgrade's schema from the templates, and from the databases that were created from
+     * them.
+     */
     static void clear(Question side) throws NodeException {
         for (String database : names(side, ALL)) {
             if (granted(side, database)) {
@@ -47,7 +54,7 @@ final class Templates {
         }
     }
 
-    /** What differs in those that both sides have, or is not known to be the same. */
+    /** Returns what differs, or cannot be compared, in the templates that exist on both sides. */
     static List<Difference> between(Question serving, Question follower) throws NodeException {
         List<String> both = new ArrayList<>(names(serving, DATABASES));
         both.retainAll(names(follower, DATABASES));
@@ -81,7 +88,7 @@ final class Templates {
         here.forEach(
                 (table, sum) -> {
                     String name = RowProof.name(database, table);
-                    // One that the other side lacks is named as a change of the catalogs.
+                    // // A table that the other side lacks is already reported as a catalog change.
                     String other = there.getOrDefault(table, sum);
                     if (sum.isEmpty() || other.isEmpty()) {
                         found.add(new Difference(Kind.UNSEEN, name));
@@ -92,7 +99,10 @@ final class Templates {
         return found;
     }
 
-    /** What this side's catalogs have; empty where they were not remembered. */
+    /**
+     * Returns the catalog columns that this side's version has, or empty if no baseline was
+     * recorded.
+     */
     private static Optional<String> known(Question side, String database) throws NodeException {
         return granted(side, database)
                 ? Optional.ofNullable(
@@ -119,7 +129,10 @@ final class Templates {
         return SchemaChanges.column(side.ask(ControlSession.DATABASE, query));
     }
 
-    /** Not where pgbaton is kept out. */
+    /**
+     * Returns whether the upgrade's schema exists in a database. Returns false if pgbaton cannot
+     * connect to it.
+     */
     private static boolean granted(Question side, String database) {
         try {
             return side.ask(database, GRANTED).isTrue();

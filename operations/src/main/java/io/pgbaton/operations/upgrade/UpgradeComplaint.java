@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Why pg_upgrade has ended: it names files in its folder, which is gone with the next attempt. */
+/**
+ * Extracts the reason for a pg_upgrade failure. pg_upgrade only refers to files in its output
+ * directory, which the next attempt deletes.
+ */
 final class UpgradeComplaint {
 
     private static final Pattern LOG = Pattern.compile("\"?([^\\s\"]+\\.log)\"?");
@@ -21,7 +24,7 @@ final class UpgradeComplaint {
     private UpgradeComplaint() {}
 
     /**
-     * In its own words.
+     * Returns the exit status and pg_upgrade's own description of the failure.
      *
      * @param made the new data directory
      */
@@ -47,7 +50,10 @@ final class UpgradeComplaint {
                         : ": " + words.substring(0, Math.min(words.length(), MOST)));
     }
 
-    /** One for each check that failed, with what it has found. */
+    /**
+     * Returns the contents of pg_upgrade's report files, of which there is one for each failed
+     * check.
+     */
     private static String lists(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return "";

@@ -4,13 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link Obstacle} that a cluster has.
+ * An {@link Obstacle} that the pre-flight checks of a major upgrade found in a cluster.
  *
- * @param database null: it concerns all
- * @param refuses whether the upgrade cannot begin with it
- * @param what for people
- * @param names of all that is concerned
- * @param advice what to do about it, or what becomes of it
+ * @param database the affected database; null for the whole cluster
+ * @param refuses whether the finding blocks the upgrade
+ * @param what a short description
+ * @param names the names of the affected objects
+ * @param advice the remedy, or the consequence if there is nothing to fix
  */
 public record UpgradeFinding(
         Obstacle obstacle,

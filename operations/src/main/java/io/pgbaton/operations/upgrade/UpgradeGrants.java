@@ -7,24 +7,30 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What a superuser runs so that pgbaton can publish tables, and compare what it cannot. */
+/**
+ * Builds the SQL script that a superuser runs so that pgbaton can publish tables, and compare what
+ * it cannot replicate.
+ */
 public final class UpgradeGrants {
 
-    /** In this order. */
+    /** The parts of the script, in execution order. */
     private static final List<String> PARTS =
             List.of("schema", "grants", "catalogs", "following", "tables", "rows", "rights");
 
-    /** Those for a database that is only compared. */
+    /** The parts of the script for a template database, which is compared but not replicated. */
     private static final List<String> OF_TEMPLATES =
             List.of("schema", "catalogs", "tables", "template", "rights");
 
-    /** It can be run on the side that does not serve, too. */
+    /**
+     * The settings that let the script also run on the inactive side, which is read-only by
+     * default.
+     */
     private static final String WRITES =
             "set default_transaction_read_only = off;\nset synchronous_commit = local;\n";
 
     private UpgradeGrants() {}
 
-    /** For psql, in each of these databases and templates. */
+    /** Returns the psql script for the given databases and templates. */
     public static String script(String control, List<String> databases, List<String> templates) {
         String role = '"' + control.replace("\"", "\"\"") + '"';
         String ofTemplates = texts(OF_TEMPLATES).replace("pgbaton_upgrade", Templates.SCHEMA);
@@ -43,7 +49,7 @@ public final class UpgradeGrants {
         return parts.stream().map(UpgradeGrants::text).collect(Collectors.joining("\n"));
     }
 
-    /** The line that takes psql to a database. */
+    /** Returns the psql command that connects to a database. */
     static String connect(String database) {
         return "\\connect \"" + database.replace("\"", "\"\"") + "\"\n";
     }

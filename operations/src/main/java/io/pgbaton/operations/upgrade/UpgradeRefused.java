@@ -3,7 +3,10 @@ package io.pgbaton.operations.upgrade;
 import io.pgbaton.backup.BackupTrouble;
 import java.io.Serial;
 
-/** pg_upgrade does not take a copy; in its words. Another copy of the same data fares no better. */
+/**
+ * Thrown when pg_upgrade rejects a copy, with pg_upgrade's own message. Another copy of the same
+ * data would be rejected too.
+ */
 public final class UpgradeRefused extends BackupTrouble {
 
     @Serial private static final long serialVersionUID = 1;

@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a primary's databases tell of the way to another major version.
+ * The results of a major upgrade's pre-flight checks on the primary's databases.
  *
- * @param version that it runs, such as 17.12
- * @param system the number that all of the cluster's servers share
- * @param findings what stands against it first
+ * @param version the primary's version, such as 17.12
+ * @param system the cluster's system identifier
+ * @param findings the findings, blockers first
  */
 public record UpgradeSurvey(String version, String system, List<UpgradeFinding> findings) {
 
@@ -31,21 +31,21 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
         findings = List.copyOf(findings);
     }
 
-    /** Its major version. */
+    /** Returns the primary's major version. */
     public int major() {
         return Integer.parseInt(version.replaceFirst("\\D.*", ""));
     }
 
-    /** Whether it can begin, as far as the databases tell. */
+    /** Returns whether no finding in the databases blocks the upgrade. */
     public boolean free() {
         return findings.stream().noneMatch(UpgradeFinding::refuses);
     }
 
     /**
-     * Asks each of them; changes nothing.
+     * Runs the checks in each of the primary's databases. Changes nothing.
      *
-     * @param timeout for each question: a database can have very many tables
-     * @throws NodeException where the primary does not answer
+     * @param timeout the timeout for each query; a database can have very many tables
+     * @throws NodeException if the primary does not respond
      */
     public static UpgradeSurvey of(
             NodeDialer dialer, ClusterSpec spec, ClusterSpec.Node primary, Duration timeout)
@@ -107,7 +107,7 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
         return new UpgradeSurvey(version.replaceFirst(" .*", ""), system, findings);
     }
 
-    /** What a superuser is to run in the databases that the primary has now; for psql. */
+    /** Returns the psql script that a superuser must run in the primary's current databases. */
     public static String grants(
             NodeDialer dialer, ClusterSpec spec, ClusterSpec.Node primary, Duration timeout)
             throws NodeException {

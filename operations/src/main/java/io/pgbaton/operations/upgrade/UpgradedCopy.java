@@ -18,12 +18,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes the data of another major version out of a base backup, which is used up by it: the backup
- * replays the primary's log exactly up to where logical replication takes over, and is upgraded
- * with links.
+ * Converts a base backup into a data directory of another major version, consuming the backup. The
+ * backup replays the primary's WAL exactly up to the point where logical replication takes over,
+ * and is then upgraded with {@code pg_upgrade --link}.
  *
- * @param copy the backup; no server has run on it
- * @param made where the new data go, on the same file system
+ * @param copy the base backup, on which no server has run yet
+ * @param made the new data directory, on the same file system
  * @param to the new major version
  */
 public record UpgradedCopy(Path copy, Path made, int to) {
@@ -31,15 +31,18 @@ public record UpgradedCopy(Path copy, Path made, int to) {
     private static final List<String> FILES =
             List.of("postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf");
 
-    /** What the names of the cluster's own end with meanwhile. */
+    /**
+     * The suffix under which the cluster's own configuration files are set aside during the
+     * conversion.
+     */
     private static final String KEPT = ".cluster";
 
     private static final String SUPERUSER = "select rolname from pg_roles where oid = 10";
     private static final String DATABASES = "select datname from pg_database where datallowconn";
 
     /**
-     * 17.12 notes a version at columns that 18 before 18.7 does not know: pg_upgrade ends with
-     * 'unrecognized parameter "pg_attver"'.
+     * Removes the column option {@code pg_attver}, which 17.12 sets and versions of 18 before 18.7
+     * do not know. Otherwise pg_upgrade fails with 'unrecognized parameter "pg_attver"'.
      */
     private static final String UNMARK =
             """
@@ -52,26 +55,26 @@ public record UpgradedCopy(Path copy, Path made, int to) {
 
     private static final Pattern EPOCH = Pattern.compile("NextXID:\\s+(\\d+):");
 
-    /** What the cluster's servers cannot do without (grants.sql). */
+    /** Selects the settings that the cluster's servers require (grants.sql). */
     private static final String NEEDS = "select configuration from pgbaton_upgrade.needed";
 
     private static final String INTO_FOLDER = "cd \"$1\" && shift && exec \"$@\"";
 
     /**
-     * A copy that can be upgraded.
+     * A copy that has finished WAL replay and can be upgraded.
      *
-     * @param superuser the first one
-     * @param needs settings without which its servers do not take the schema
+     * @param superuser the name of the bootstrap superuser
+     * @param needs the settings without which a server cannot load the schema
      */
     public record Replayed(String superuser, String needs) {}
 
     /**
-     * Replays the primary's log, without the record that begins at its end: a slot that was made
-     * there sends that one.
+     * Replays the primary's WAL up to the given LSN. The record that begins at that LSN is
+     * excluded, because a logical slot created there sends it.
      *
-     * @param connection to the primary
-     * @param slot holds the log there since before the backup
-     * @param known a role that may look, to ask whether it is done
+     * @param connection the connection string of the primary
+     * @param slot the slot that has retained the primary's WAL since before the backup
+     * @param known a role that can log in, used to detect the end of recovery
      */
     public Replayed replay(String connection, String slot, Lsn end, String known) {
         ServerPrograms programs = ServerPrograms.of(copy);
@@ -93,12 +96,14 @@ public record UpgradedCopy(Path copy, Path made, int to) {
             String superuser = server.awaitOpen(known, SUPERUSER);
             LonelyServer.write(copy.resolve("postgresql.auto.conf"), "");
             unmark(server, superuser);
-            // An earlier release's functions have not noted any.
+            // // The functions of an earlier release of pgbaton did not record any settings.
             return new Replayed(superuser, server.ask(superuser, "postgres", NEEDS).orElse(""));
         }
     }
 
-    /** Has the new version take its columns. */
+    /**
+     * Removes the {@code pg_attver} option from all columns, so that the new version accepts them.
+     */
     static void unmark(CopyServer server, String superuser) {
         for (String database : ask(server, superuser, "postgres", DATABASES).lines().toList()) {
             ask(server, superuser, database, UNMARK);
@@ -106,9 +111,9 @@ public record UpgradedCopy(Path copy, Path made, int to) {
     }
 
     /**
-     * Has a server of the new version's data beside it; the copy is of no use any more.
+     * Runs pg_upgrade to create the new version's data directory. The copy is unusable afterwards.
      *
-     * @throws UpgradeRefused where pg_upgrade does not take it: it is as it was
+     * @throws UpgradeRefused if pg_upgrade rejects the copy, which is then unchanged
      */
     public void upgrade(Replayed replayed) throws IOException {
         ServerPrograms from = ServerPrograms.of(copy);
@@ -166,8 +171,9 @@ public record UpgradedCopy(Path copy, Path made, int to) {
     }
 
     /**
-     * Transaction numbers go on above those that the old version gives out meanwhile: whoever reads
-     * an outbox by them would skip what is new.
+     * Advances the transaction ID epoch, so that new IDs are above those that the old version
+     * assigns in the meantime. Otherwise a consumer that reads an outbox table by transaction ID
+     * would skip new rows.
      */
     private void countOn(ServerPrograms next) {
         String control =
@@ -185,8 +191,8 @@ public record UpgradedCopy(Path copy, Path made, int to) {
     }
 
     /**
-     * What the cluster has in its data directory besides data is there again; where it has none of
-     * these files there, no others take their place.
+     * Moves the cluster's own configuration files into the new data directory. If the cluster keeps
+     * a file elsewhere, the one that initdb created is deleted.
      */
     private void settle() throws IOException {
         for (String file : FILES) {

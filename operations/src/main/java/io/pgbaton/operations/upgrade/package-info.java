@@ -1,4 +1,7 @@
-/** The way to PostgreSQL's next major version: what is known of a cluster before it begins. */
+/**
+ * Supports major version upgrades: runs the pre-flight checks, creates the new servers' data, and
+ * replicates and compares the two sides.
+ */
 @NullMarked
 package io.pgbaton.operations.upgrade;
 

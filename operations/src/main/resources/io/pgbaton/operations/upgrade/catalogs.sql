@@ -1,12 +1,12 @@
--- What has changed in PostgreSQL's catalogs since the copy was made: any of them, so that no list has to know what there
--- is. A row counts as text that is the same on both sides: with other objects by their names, and without what the
--- server writes there by itself.
+-- Detects changes in PostgreSQL's system catalogs since the copy was made. All catalogs are covered, so no list of object types
+-- is needed. Each row is converted to text that is the same on both sides: other objects appear by name, and values that the
+-- server maintains itself are omitted.
 
--- Otherwise short values could be guessed from their hashes.
+-- A salt for the hashes. Without it, short values could be guessed from their hashes.
 create table if not exists pgbaton_upgrade.secret (word text not null);
 insert into pgbaton_upgrade.secret select gen_random_uuid() where not exists (select from pgbaton_upgrade.secret);
 
--- Tables whose policies bind their owners, and do not while this side follows (following.sql).
+-- The tables with FORCE ROW LEVEL SECURITY, which is suspended while this side is inactive (following.sql).
 create table if not exists pgbaton_upgrade.forced (relation oid primary key);
 
 create table if not exists pgbaton_upgrade.remembered (
@@ -17,7 +17,8 @@ create or replace function pgbaton_upgrade.hash(value text) returns text
   language sql stable set search_path = pg_catalog, pg_temp
   as $$ select md5(word || value) from pgbaton_upgrade.secret $$;
 
--- Who may do what, in whatever order it was granted; null stands for what a kind of object begins with.
+-- Returns an ACL as text that does not depend on the order of the grants. A null ACL stands for the object type's default
+-- privileges.
 create or replace function pgbaton_upgrade.rights(acl aclitem[], kind text, owner oid) returns text
   language sql stable set search_path = pg_catalog, pg_temp
   as $$
@@ -40,7 +41,7 @@ create or replace function pgbaton_upgrade.columns(relation oid, numbers int2[])
       left join pg_attribute on attrelid = relation and attnum = number
   $$;
 
--- What it is a part of, if anything: a column of a table, a function of an extension.
+-- Returns the object that another belongs to, if any, such as a column's table or a function's extension.
 create or replace function pgbaton_upgrade.whole(catalog oid, object oid, part int) returns text
   language sql stable set search_path = pg_catalog, pg_temp
   as $$
@@ -53,14 +54,14 @@ create or replace function pgbaton_upgrade.whole(catalog oid, object oid, part i
       limit 1) w (class, id), pg_identify_object(class, id, 0)
   $$;
 
--- Those that people change: no statistics, no data of large objects, nothing that follows from other rows, and nothing
--- that is each server's own. What all databases share is told by one.
+-- The catalogs that users change. Statistics, large object data, derived catalogs and per-server state are excluded. Shared
+-- catalogs are compared only in database postgres.
 create or replace view pgbaton_upgrade.compared as
   select oid, relname as name from pg_catalog.pg_class
    where relnamespace = 'pg_catalog'::regnamespace and relkind = 'r' and (not relisshared or current_database() = 'postgres')
      and relname !~ '^pg_(statistic(_ext_data)?|largeobject|shdepend|init_privs|replication_origin|subscription_rel)$';
 
--- How each catalog's rows x are read: what tells them apart, what they belong to, and each column's text.
+-- The SQL fragments that read a row x of each catalog: its key, the object that it belongs to, and the text of each column.
 create or replace view pgbaton_upgrade.catalogs as
   with keys as (
     select fktable, fkcols, pktable, is_array from pg_get_catalog_foreign_keys()
@@ -77,7 +78,7 @@ create or replace view pgbaton_upgrade.catalogs as
       from pgbaton_upgrade.compared c join pg_attribute a on a.attrelid = c.oid and a.attnum > 0
       left join keys one on one.fktable = c.oid and one.fkcols = array[a.attname::text]
       left join keys two on two.fktable = c.oid and two.fkcols[2] = a.attname and two.is_array
-           -- What VACUUM, ANALYZE and REINDEX write, where things lie, what other columns tell as well, and passwords.
+           -- Skip what VACUUM, ANALYZE and REINDEX write, storage locations, redundant columns, and passwords.
      where a.attname !~ '^(oid|rel(filenode|pages|tuples|all.*|frozenxid|minmxid|rewrite|toastrelid|has.*|natts|checks|type))$'
        and a.attname !~ '^(dat(frozenxid|minmxid|collversion|hasloginevt)|collversion|indcheckxmin|subskiplsn|typarray|rolpassword)$'
        and a.attname !~ '^((att|con)(inhcount|islocal)|att(num|cacheoff|hasmissing|missingval|hasdef)|adnum|(con|tg)parentid)$'
@@ -106,7 +107,7 @@ create or replace view pgbaton_upgrade.catalogs as
                                       when 'pg_foreign_server' then $s$'S'$s$
                                       when 'pg_tablespace' then $s$'t'$s$
                                       when 'pg_parameter_acl' then $s$'p'$s$
-                                      -- Of default rights, nothing is another default.
+                                      -- A default ACL (pg_default_acl) has no default of its own.
                                       else 'null' end, owner)
                 when pktable is not null then
                   format('pgbaton_upgrade.names(%s, %s)', pktable::oid,
@@ -114,13 +115,13 @@ create or replace view pgbaton_upgrade.catalogs as
                 when numbered is not null then format('pgbaton_upgrade.columns(x.%I, x.%I)', numbered, attname)
                 when attname = 'refobjid' then '(pg_identify_object(x.refclassid, x.refobjid, 0)).identity'
                 when attname in ('objid', 'objoid') then 'null'
-                -- Tables whose policies this side sets aside while it follows.
+                -- Ignore that FORCE ROW LEVEL SECURITY is suspended while this side is inactive.
                 when attname = 'relforcerowsecurity' then
                   '(x.relforcerowsecurity or exists (select from pgbaton_upgrade.forced where relation = x.oid))::text'
-                -- Settings, in whatever order. 17.12 notes a version at columns that others do not know.
+                -- Sort options, and skip pg_attver, which 17.12 sets on columns and other versions do not know.
                 when atttypid = 'text[]'::regtype and attname <> 'proargnames' then
                   format($s$(select string_agg(o, ',' order by o) from unnest(x.%I) o where o not like 'pg_attver=%%')$s$, attname)
-                -- No target has two spellings.
+                -- An unset statistics target is either -1 or null.
                 when attname like '%stattarget' then format('nullif(x.%I, -1)::text', attname)
                 else format('x.%I::text', attname) end as text
       from columns
@@ -143,12 +144,12 @@ create or replace view pgbaton_upgrade.catalogs as
                 then format('%s, x.oid, 0', catalog)
               else (select format('%s, x.%I, 0', pktable::oid, fkcols[1]) from keys
                      where fktable = catalog and cardinality(fkcols) = 1 order by fkcols[1] !~ '(relid|typid|cfg|noid)$' limit 1) end as object,
-         -- What comes with other things, and has other names or is missing in other versions.
+         -- Skip rows that are created implicitly with other objects, and have other names or are missing in other versions.
          case relname when 'pg_attribute' then $s$x.attnum > 0 and not x.attisdropped
                         and exists (select from pg_class where oid = x.attrelid and relkind in ('r', 'p', 'v', 'm', 'f', 'c'))$s$
                       when 'pg_class' then $s$x.relkind <> 't'$s$
                       when 'pg_constraint' then $s$x.contype <> 'n'$s$
-                      -- What belongs to an extension, and whose column a sequence is for.
+                      -- Keep only extension membership, and the ownership of sequences by columns.
                       when 'pg_depend' then $s$x.classid <> 'pg_type'::regclass and x.deptype in ('e', 'x')
                         or x.classid = 'pg_class'::regclass and x.deptype = 'a' and x.refobjsubid > 0
                            and x.objid in (select seqrelid from pg_sequence)$s$
@@ -159,7 +160,7 @@ create or replace view pgbaton_upgrade.catalogs as
          string_agg(format('%L, %s', attname, text), ', ' order by attnum) as texts
     from texts group by catalog, relname;
 
--- The rows that are new or otherwise since they were remembered; all of them if nothing is.
+-- Returns the catalog rows that are new or have changed since the baseline was recorded, or all rows if there is no baseline.
 create or replace function pgbaton_upgrade.news()
   returns table (catalog text, key text, version text, name text, whole text, state jsonb)
   language plpgsql set search_path = pg_catalog, pg_temp
@@ -192,7 +193,7 @@ create or replace function pgbaton_upgrade.remember() returns void
       select catalog, key, version, name, whole, pgbaton_upgrade.hash(state::text) from pgbaton_upgrade.news();
   $$;
 
--- What this version's catalogs have: another one's have more, or less. Null where nothing is remembered.
+-- Returns the catalog columns of this version, which differ between versions. Returns null if there is no baseline.
 create or replace function pgbaton_upgrade.known() returns text[]
   language sql stable security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -202,7 +203,8 @@ create or replace function pgbaton_upgrade.known() returns text[]
        and exists (select from pgbaton_upgrade.remembered)
   $$;
 
--- The rows that were remembered, and are not there or do not count any more: that of a dropped column stays.
+-- Returns the baseline rows that no longer exist or are no longer compared, such as the row that a dropped column leaves
+-- behind.
 create or replace function pgbaton_upgrade.gone() returns table (catalog text, key text)
   language plpgsql stable set search_path = pg_catalog, pg_temp
   as $$
@@ -217,8 +219,8 @@ begin
   end loop;
 end $$;
 
--- What is otherwise than it was remembered, with a hash of how it is now, as far as both versions know it: changes that
--- were made on both sides have the same.
+-- Returns the objects that differ from the baseline, each with a hash of its current state. Only catalog columns that both
+-- versions have are hashed, so a change that was made on both sides has the same hash on both.
 create or replace function pgbaton_upgrade.changes(known text[]) returns table (name text, sum text)
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -237,7 +239,7 @@ create or replace function pgbaton_upgrade.changes(known text[]) returns table (
       select b.name, b.whole, null
         from before b where not exists (select from present p where p.name = b.name and p.sum = b.sum)
     ), entire as materialized (
-      -- New, or gone: its parts say no more.
+      -- Objects that were created or dropped as a whole. Their parts are not listed separately.
       select name, max(whole) as whole from changed group by name
        having not exists (select from before b where b.name = changed.name)
            or not exists (select from present p where p.name = changed.name)
@@ -252,8 +254,8 @@ create or replace function pgbaton_upgrade.changes(known text[]) returns table (
       from changed c join top t on t.part = c.name group by 1
   $$;
 
--- Another text after any such change, and with other prepared transactions, origins or logical slots; a few milliseconds,
--- for when clients wait. Their temporary tables do not count.
+-- Returns a fingerprint that changes with any catalog change, and with the prepared transactions, replication origins and
+-- logical slots. It takes a few milliseconds, so it can run while clients wait. Temporary tables are ignored.
 create or replace function pgbaton_upgrade.catalog() returns text
   language plpgsql security definer set search_path = pg_catalog, pg_temp
   as $$

@@ -1,12 +1,12 @@
--- The side that does not serve: it applies what the other one writes, and nobody else is to write there.
+-- Functions for the inactive side, which applies the active side's changes and must not be written to by other sessions.
 
--- What a worker complained of last, in the server's words: only their first line, since the others can hold rows. Null
--- where the log cannot be read, or has nothing.
+-- Returns an apply worker's latest error from the server log. Only the first line is returned, because the others can contain
+-- row data. Returns null if the log cannot be read or has no such error.
 create or replace function pgbaton_upgrade.complaint(subscription oid, out words text, out until pg_lsn)
   language plpgsql set search_path = pg_catalog, pg_temp
   as $$
 declare
-  -- Without logging_collector the log is what the server's error output leads to. A pipe has no size, and is let be.
+  -- Without logging_collector, the log is the target of the server's stderr. A pipe has no size, and is skipped.
   file constant text := coalesce(pg_current_logfile('stderr'), '/proc/self/fd/2');
   size constant bigint := (pg_stat_file(file, true)).size;
   line constant text := '^(.*?)[^\s:]+:  (.*)$';
@@ -17,7 +17,7 @@ begin
   if coalesce(size, 0) = 0 or current_setting('log_destination') !~ 'stderr' then
     return;
   end if;
-  -- A line that begins with a tab belongs to the one before.
+  -- A line that begins with a tab continues the previous line.
   lines := regexp_split_to_array(regexp_replace(
     convert_from(pg_read_binary_file(file, greatest(size - 100000, 0), 100000, true), 'LATIN1'), '\n\t+', ' ', 'g'), '\n');
   for i in reverse cardinality(lines)..1 loop
@@ -36,13 +36,13 @@ begin
            || coalesce(' (' || (regexp_match(lines[last], '"[A-Z]+"[^"]*"([^"]+)"'))[1] || ')', '');
   until := (regexp_match(lines[last], '([0-9A-F]+/[0-9A-F]+)\D*$'))[1];
 exception
-  -- The log is of help, and no more.
+  -- The log is only a diagnostic aid, so ignore any failure to read it.
   when others then
     words := null;
 end $$;
 
--- For each database whether its changes are applied now, and the last complaint: one that ends beyond what was confirmed
--- still holds. Where the log tells nothing, a worker that has failed, and never grows old, does.
+-- Returns, for each database, whether changes are being applied, and the latest error. An error still applies if its LSN is
+-- beyond the confirmed position. If the log shows nothing, a worker that has failed and keeps restarting counts as an error.
 create or replace function pgbaton_upgrade.following()
   returns table (database text, runs boolean, words text, until pg_lsn)
   language sql security definer set search_path = pg_catalog, pg_temp
@@ -59,18 +59,18 @@ create or replace function pgbaton_upgrade.following()
      order by datname
   $$;
 
--- What others have written here, and whether its rows are to be compared again for that.
+-- The tables that other sessions have written to on this side, and whether their rows must be compared again as a result.
 create table if not exists pgbaton_upgrade.written (
   name text primary key, rows bigint not null, last timestamptz not null, doubtful boolean not null default true);
 
--- The tables that changes of nobody's replication concern. Each begins with what was done (insert, update, delete or
--- truncate), and the table's number.
+-- Returns the tables affected by the given pgoutput messages, which are local changes rather than replicated ones. Each message
+-- begins with the operation (insert, update, delete or truncate) and the table's OID.
 create or replace function pgbaton_upgrade.touched(changes bytea[]) returns table (name text, rows bigint)
   language sql stable set search_path = pg_catalog, pg_temp
   as $$
     select ('x' || encode(substr(change, first + 4 * g, 4), 'hex'))::bit(32)::bigint::oid::regclass::text, count(*)
       from unnest(changes) change,
-           -- A truncate has as many as it says.
+           -- A truncate message contains the number of tables that it lists.
            lateral (select case get_byte(change, 0) when 84 then 7 else 2 end,
                            case get_byte(change, 0) when 84 then get_byte(change, 3) * 256 + get_byte(change, 4) else 1 end)
              t (first, tables),
@@ -87,7 +87,8 @@ begin
   end if;
 end $$;
 
--- A commit on this side that waits for standbys, which have no say here, would stand in the way of its new slots.
+-- Terminates sessions on the inactive side whose commits wait for standbys. The standbys do not matter here, and such a commit
+-- would block the creation of new slots.
 create or replace function pgbaton_upgrade.release() returns void
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -95,9 +96,9 @@ create or replace function pgbaton_upgrade.release() returns void
      where pgbaton_upgrade.follows() and wait_event = 'SyncRep' and application_name !~ '^pgbaton'
   $$;
 
--- This side follows, and goes on with that: whoever logs in finds it read-only (from version 17 on), also where the
--- settings of a role or a database say otherwise. A table's policies do not bind its owner, in whose name changes are
--- applied. What others have written is noted, since the slot was made.
+-- Makes or keeps this side inactive. From version 17 on, every new session is read-only, even if a role or database setting
+-- says otherwise. Row security policies are not forced on table owners, as whom changes are applied. Writes by other sessions
+-- since the slot was created are recorded.
 create or replace function pgbaton_upgrade.follow(slot name, publication name) returns void
   language plpgsql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -123,7 +124,7 @@ begin
     on conflict (name) do update set rows = written.rows + excluded.rows, last = excluded.last, doubtful = true;
 end $$;
 
--- This side is about to serve: nothing of that is left. From now on the slot keeps what the other side has to get.
+-- Undoes follow(), because this side is about to become active. From now on the slot retains the changes for the other side.
 create or replace function pgbaton_upgrade.lead(slot name, publication name) returns void
   language plpgsql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -147,7 +148,8 @@ create or replace function pgbaton_upgrade.strangers() returns table (name text,
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$ select name, doubtful from pgbaton_upgrade.written $$;
 
--- The other side knows that it has to compare them; those whose rows are the same all the same are forgiven.
+-- Records which written tables the active side has scheduled for comparison, and forgets those whose rows turned out to be
+-- equal.
 create or replace function pgbaton_upgrade.told(doubted text[], forgiven text[]) returns void
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -155,7 +157,8 @@ create or replace function pgbaton_upgrade.told(doubted text[], forgiven text[])
     delete from pgbaton_upgrade.written where name = any(forgiven);
   $$;
 
--- Each side salts a new password otherwise, and a pool that has the secret of one of them does not get in at the other.
+-- Returns a hash of each role's password secret. Each side salts a new password differently, and a pool that has one side's
+-- secret cannot log in to the other.
 create or replace function pgbaton_upgrade.passwords() returns table (name text, sum text)
   language sql stable security definer set search_path = pg_catalog, pg_temp
   as $$ select 'password of role ' || quote_ident(rolname), pgbaton_upgrade.hash(coalesce(rolpassword, '')) from pg_authid $$;

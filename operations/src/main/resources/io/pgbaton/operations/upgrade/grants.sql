@@ -1,10 +1,11 @@
--- How one side publishes its tables and follows the other one's, and what else it takes over from there.
+-- Functions with which one side publishes its tables, subscribes to the other side's, and copies what replication omits.
 
--- One row tells that all that was written before it has arrived.
+-- A single row whose arrival proves that all earlier commits have been replicated.
 create table if not exists pgbaton_upgrade.marker (id int primary key, at bigint not null);
 alter table pgbaton_upgrade.marker owner to ${control};
 
--- What the servers need that pg_upgrade starts on a copy: it comes with that, and the cluster's files may not.
+-- The settings needed by the servers that pg_upgrade starts on a copy. A table is part of the copy; the cluster's configuration
+-- files may not be.
 create table if not exists pgbaton_upgrade.needed (configuration text);
 
 create or replace function pgbaton_upgrade.needs() returns text
@@ -16,7 +17,8 @@ create or replace function pgbaton_upgrade.needs() returns text
         or name like '%.%' and name not like 'pgbaton.%' and source = 'configuration file'
   $$;
 
--- Every table that others may write to, and two of its own; of those that belong to extensions the ones with a key.
+-- The tables to publish: all application tables and two of pgbaton's own. An extension's tables are included only if they have
+-- a primary key.
 create or replace view pgbaton_upgrade.published as
   select c.oid as table, format('%I.%I', n.nspname, c.relname) as name
     from pg_class c join pg_namespace n on n.oid = c.relnamespace
@@ -52,7 +54,7 @@ begin
   end if;
 end $$;
 
--- Follows the other side from a position on; changes that came from here are not sent back.
+-- Subscribes to the other side, starting at the given LSN. Changes that originated on this side are not sent back.
 create or replace function pgbaton_upgrade.subscribe(name text, connection text, slot text, since pg_lsn) returns void
   language plpgsql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -80,7 +82,7 @@ begin
   end if;
 end $$;
 
--- Whether this side is kept from clients' writes by its files.
+-- Returns whether this is the inactive side, that is, whether its configuration files make it read-only for clients.
 create or replace function pgbaton_upgrade.follows() returns boolean
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -88,7 +90,8 @@ create or replace function pgbaton_upgrade.follows() returns boolean
                       where name = 'default_transaction_read_only' and applied), false)
   $$;
 
--- Sequences are in no publication. One that was begun anew, and gave out no number since, stands at the next one.
+-- Returns the state of all sequences, which publications do not include. A sequence that was restarted and not used since
+-- reports its next value.
 create or replace function pgbaton_upgrade.numbers(out names text[], out positions bigint[], out used boolean[])
   language plpgsql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -108,7 +111,7 @@ begin
   end loop;
 end $$;
 
--- What is late must not have numbers given out twice: only a side that follows takes them.
+-- Sets the sequences, but only on the inactive side. A late call on the active side could hand out values twice.
 create or replace function pgbaton_upgrade.set_sequences(names text[], positions bigint[], used boolean[]) returns bigint
   language plpgsql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -122,8 +125,8 @@ begin
              and (not was_used or pg_sequence_last_value(to_regclass(name)) is distinct from position));
 end $$;
 
--- By which version of ICU or the C library the collations sort that indexes have, and whose letters the text search
--- knows: from version 18 on those of the database's collation.
+-- Returns the ICU or C library version of each collation that an index uses, and the provider that full text search uses for
+-- letters. From version 18 on, that is the provider of the database's collation.
 create or replace function pgbaton_upgrade.collations(out versions jsonb)
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -157,7 +160,8 @@ create or replace function pgbaton_upgrade.reindex(index text) returns void
   language plpgsql security definer set search_path = pg_catalog, pg_temp
   as $$ begin execute format('reindex index %s', index::regclass); end $$;
 
--- What the planner knows of the tables: pg_upgrade carries it over from version 18 on, and extended statistics never.
+-- Analyzes the tables that lack planner statistics. pg_upgrade keeps statistics only from version 18 on, and never keeps
+-- extended statistics.
 create or replace function pgbaton_upgrade.analyze_rest() returns void
   language plpgsql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -177,7 +181,8 @@ begin
   end loop;
 end $$;
 
--- Whom pg_hba.conf lets in from other hosts, in whichever way; standbys are each side's own.
+-- Returns the remote clients that pg_hba.conf accepts, with any method. Replication lines are omitted, because each side has
+-- its own standbys.
 create or replace function pgbaton_upgrade.let_in() returns table (who text)
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$

@@ -1,5 +1,5 @@
--- What a major upgrade does in a database of either version, where it has no rows. A published table that takes no changes
--- refuses them before it looks for rows.
+-- Rehearses the steps of a major upgrade in an empty database of either version. A published table that cannot be updated
+-- raises its error before it looks for rows, so no data is needed.
 set session_replication_role = replica;
 set client_min_messages = warning;
 select pgbaton_upgrade.publish('${publication}');

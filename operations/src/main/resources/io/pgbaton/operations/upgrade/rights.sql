@@ -1,8 +1,8 @@
--- Nobody but the control role calls them.
+-- Only the control role may call the upgrade's functions.
 revoke all on all functions in schema pgbaton_upgrade from public;
 grant execute on all functions in schema pgbaton_upgrade to ${control};
 
--- To compile their queries, or to start workers for them, takes longer than they do.
+-- Disable JIT and parallel workers, whose startup takes longer than these functions' queries.
 do $$
 declare
   function regprocedure;

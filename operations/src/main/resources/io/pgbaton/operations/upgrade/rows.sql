@@ -1,18 +1,18 @@
--- Whether both sides have the same rows. Tables are compared in pieces, by hashes alone. Where a piece ends is written on
--- the side that serves, and arrives on the other one as other rows do, so that no value leaves the servers.
+-- Verifies that both sides have the same rows. Tables are compared in key ranges, called pieces, by hashes alone. The bounds of
+-- the pieces are written on the active side and replicated like other rows, so that no value leaves the servers.
 
--- A piece ends with the row of this key, and the last one of a table has none. It is compared until it is found equal, and
--- once more when it is due. Bytes: of its table, when it was made.
+-- A piece ends with the row whose key is "until", which is null for a table's last piece. It is compared until it is found
+-- equal, and once more when it is "due". "bytes" is the table's size when the piece was created.
 create table if not exists pgbaton_upgrade.pieces (
   relation text, number int, until text[], bytes bigint not null,
   tries int not null default 0, verdict text, millis int, due boolean not null default false,
   primary key (relation, number));
 
--- What each table was like on this side when its pieces were given up last.
+-- A fingerprint of each table's structure on this side, from when its pieces were last discarded.
 create table if not exists pgbaton_upgrade.shapes (name text primary key, shape text not null);
 
--- Tables that are otherwise since. A new column, or a new type, gives rows values that are not replicated; a partition
--- misses rows while it is detached.
+-- Returns the tables whose structure has changed since. A new column or a new type gives rows values that are not replicated,
+-- and a partition misses rows while it is detached.
 create or replace function pgbaton_upgrade.reshaped() returns table (name text, shape text)
   language sql stable security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -25,7 +25,7 @@ create or replace function pgbaton_upgrade.reshaped() returns table (name text, 
      where now.shape is distinct from before.shape
   $$;
 
--- Nothing is known any more of these tables' rows.
+-- Discards the comparison results of the given tables.
 create or replace function pgbaton_upgrade.forget(relations text[]) returns void
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$ delete from pgbaton_upgrade.pieces where relation = any(relations) $$;
@@ -37,7 +37,7 @@ create or replace function pgbaton_upgrade.shaped(names text[], shapes text[]) r
       on conflict (name) do update set shape = excluded.shape
   $$;
 
--- Rows of one key and before, or beyond it; all where there is none.
+-- Returns an SQL condition for the rows up to a key, or beyond it. Matches all rows if there is no key or bound.
 create or replace function pgbaton_upgrade.range(key text[], operators text, operator text, bound text[]) returns text
   language sql stable set search_path = pg_catalog, pg_temp
   as $$
@@ -46,8 +46,8 @@ create or replace function pgbaton_upgrade.range(key text[], operators text, ope
              (select string_agg(quote_nullable(bound[place]), ', ' order by place) from generate_subscripts(key, 1) place)) end
   $$;
 
--- Divides tables that are not yet, until there are so many new pieces. One whose key sorts by a collation stays whole
--- where the sides sort otherwise, and so does one without a key; if it takes minutes to read, it is not compared.
+-- Divides the remaining tables into pieces, creating at most "most". A table stays in one piece if it has no key, or if its key
+-- uses a collation and the sides sort differently. Such a table is not compared if reading it would take minutes.
 create or replace function pgbaton_upgrade.divide(most int, size int, alike boolean) returns int
   language plpgsql security definer set search_path = pg_catalog, pg_temp set lock_timeout = '1s'
   set timezone = 'UTC' set datestyle = 'ISO, YMD' set intervalstyle = 'postgres' set extra_float_digits = 3 set bytea_output = 'hex'
@@ -67,7 +67,7 @@ begin
     select string_agg(format('concat(%s)', k), ', ' order by place) into texts
       from unnest(t.key) with ordinality k (k, place) where alike or not t.collated;
     continue when bytes is null or texts is null and bytes > 1e9;
-    -- Rows can be large.
+    -- Use fewer rows in each piece if the rows are large.
     select least(size, greatest(1, 1e8 * greatest(reltuples, 1) / greatest(bytes, 1))) into rows
       from pg_class where oid = t.relation;
     select number, until into piece, bound from pgbaton_upgrade.pieces where relation = t.name order by number desc limit 1;
@@ -91,7 +91,7 @@ begin
   return made;
 end $$;
 
--- A hash of a piece's rows; null where this side has no such table, or one whose key takes no such values.
+-- Returns the hash of a piece's rows, or null if this side lacks the table or its key does not accept the piece's bounds.
 create or replace function pgbaton_upgrade.sum(name text, piece int) returns text
   language plpgsql stable security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -107,8 +107,9 @@ exception when data_exception then
   return null;
 end $$;
 
--- Pieces that were not found equal yet, or else those that are due, and were not looked at so often; with their hashes and
--- what those took, as many as can be had in that time. The newest rows come first.
+-- Hashes as many pieces as fit in the given time, newest rows first, and returns each hash with its duration. Selects the
+-- pieces that were not found equal yet, or with once_more those that are due, unless they have reached the maximum number of
+-- tries.
 create or replace function pgbaton_upgrade.doubtful(milliseconds int, most_tries int, once_more boolean)
   returns table (relation text, number int, sum text, millis int)
   language plpgsql security definer set search_path = pg_catalog, pg_temp
@@ -128,8 +129,8 @@ begin
   end loop;
 end $$;
 
--- For when nobody writes: the pieces that were never found equal, those of tables that are not replicated, and as many of
--- those that did not rest when they were due as take that time.
+-- Hashes the pieces for the final comparison, after writes have stopped: those never found equal, those of tables that are not
+-- replicated, and, within the given time, those that kept changing when they were due.
 create or replace function pgbaton_upgrade.last(milliseconds int, but text[])
   returns table (relation text, number int, sum text)
   language sql security definer set search_path = pg_catalog, pg_temp
@@ -145,7 +146,8 @@ create or replace function pgbaton_upgrade.last(milliseconds int, but text[])
      where relation <> all(but)
   $$;
 
--- What was found: equal, other, or moving. A piece that was equal stays so, and due, while it moves.
+-- Records the result for each piece: equal, other (different) or moving (changed during the comparison). A piece that was equal
+-- stays equal, and due, while it is moving.
 create or replace function pgbaton_upgrade.found(relations text[], numbers int[], verdicts text[], took int[]) returns void
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -156,13 +158,13 @@ create or replace function pgbaton_upgrade.found(relations text[], numbers int[]
      where p.relation = f.relation and p.number = f.number
   $$;
 
--- Has tables compared again that somebody has written to.
+-- Schedules tables for another comparison after another session has written to them.
 create or replace function pgbaton_upgrade.doubt(relations text[]) returns void
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$ update pgbaton_upgrade.pieces set verdict = null, due = false, tries = 0 where relation = any(relations) $$;
 
--- Has pieces compared again that were not found equal, and tables that are not replicated. The last piece of a table gets
--- most new rows, and is divided again; all of a table is once it has doubled.
+-- Schedules another comparison of the pieces that were not found equal, and of the tables that are not replicated. A table's
+-- last piece receives most new rows, and is divided again. The whole table is divided again once it has doubled in size.
 create or replace function pgbaton_upgrade.again() returns void
   language sql security definer set search_path = pg_catalog, pg_temp set lock_timeout = '1s'
   as $$
@@ -176,13 +178,13 @@ create or replace function pgbaton_upgrade.again() returns void
      where verdict is distinct from 'equal' and tries > 0 or relation in (select name from pgbaton_upgrade.tables where apart)
   $$;
 
--- Has all that was found equal looked at once more: changes can have been left out since, in ways that nobody has seen.
+-- Schedules a recheck of all pieces that were found equal, because replication may have skipped changes unnoticed since then.
 create or replace function pgbaton_upgrade.once_more() returns void
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$ update pgbaton_upgrade.pieces set due = true, tries = 0 where verdict = 'equal' $$;
 
--- Of each table: whether it was found equal as it is now, whether other rows were found there, and how long it takes to
--- look at what is to be looked at again; null where nobody has looked.
+-- The result for each table: whether it was found equal in its current structure, whether different rows were found, and how
+-- long the remaining comparison would take (null if the table has not been compared).
 create or replace view pgbaton_upgrade.proof as
   with known as (
     select relation, count(*) filter (where until is null) = 1 and bool_and(millis is not null) as seen,
@@ -194,7 +196,7 @@ create or replace view pgbaton_upgrade.proof as
          case when seen and apart then whole when seen then open end as millis
     from pgbaton_upgrade.tables left join known on known.relation = name;
 
--- The tables that are not known to be equal, or to stay so.
+-- Returns the tables that are not known to be equal, or that may not stay equal because they are not replicated.
 create or replace function pgbaton_upgrade.doubts() returns table (name text, other boolean, millis bigint)
   language sql stable security definer set search_path = pg_catalog, pg_temp
   as $$ select name, other, millis from pgbaton_upgrade.proof where apart or not equal order by 1 $$;
@@ -203,12 +205,12 @@ create or replace function pgbaton_upgrade.compared(out tables bigint, out equal
   language sql stable security definer set search_path = pg_catalog, pg_temp
   as $$ select count(*), count(*) filter (where equal) from pgbaton_upgrade.proof $$;
 
--- The sides have changed places: everything is to be compared again.
+-- Discards all comparison results, because the sides have switched roles.
 create or replace function pgbaton_upgrade.anew() returns void
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$ delete from pgbaton_upgrade.pieces $$;
 
--- Tables whose rows do not go from one side to the other: somebody has made them since, or made them anew.
+-- Returns the tables whose rows are not replicated because they were created or recreated after the upgrade began.
 create or replace function pgbaton_upgrade.left_out() returns table (name text)
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -217,7 +219,7 @@ create or replace function pgbaton_upgrade.left_out() returns table (name text)
     select format('%I.%I', schemaname, tablename) from pg_publication_tables where pubname ~ '^pgbaton_(upgrade|back)$'
   $$;
 
--- Of the side that follows: the tables and databases that take no changes.
+-- Returns the tables and databases on the inactive side that receive no replicated changes.
 create or replace function pgbaton_upgrade.unsubscribed() returns table (name text)
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$

@@ -1,4 +1,4 @@
--- What another major version takes (docs/major-upgrade.md). Run it as a superuser on the primary; it replicates. It can be
--- run again. When the upgrade is over, pgbaton drops the schema.
+-- Installs the objects that a major upgrade needs (docs/major-upgrade.md). Run this script as a superuser on the primary; the
+-- standbys get the objects by replication. It is safe to run again. pgbaton drops the schema when the upgrade ends.
 
 create schema if not exists pgbaton_upgrade authorization ${control};

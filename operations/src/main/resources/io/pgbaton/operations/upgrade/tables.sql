@@ -1,7 +1,7 @@
--- The tables whose rows both sides are to have, and how those are hashed.
+-- The tables whose rows must be equal on both sides, and the function that hashes the rows.
 
--- A table is divided by the first columns of its key, as far as one schema has their operators, and their values can be
--- read without any function of a user's. It is apart where it belongs to an extension, and is not replicated.
+-- A table is divided by the leading columns of its key, as long as their operators are in one schema and their values can be
+-- read without user-defined functions. "apart" is true for a table that belongs to an extension and is not replicated.
 create or replace view pgbaton_upgrade.tables as
   select c.oid as relation, format('%I.%I', n.nspname, c.relname) as name, key, operators, collated,
          exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and deptype = 'e')
@@ -26,7 +26,7 @@ create or replace view pgbaton_upgrade.tables as
        where leads) k on true
    where c.relkind = 'r' and c.relpersistence = 'p' and n.nspname !~ '^(pg_|(information_schema|pgbaton(_upgrade|_template)?)$)';
 
--- A hash of some rows, in whatever order and with whatever columns' order.
+-- Returns a hash of the rows that match the condition. The order of rows and columns does not affect it.
 create or replace function pgbaton_upgrade.sum_of(relation regclass, condition text) returns text
   language plpgsql stable
   set search_path = pg_catalog, pg_temp set timezone = 'UTC' set datestyle = 'ISO, YMD' set intervalstyle = 'postgres'

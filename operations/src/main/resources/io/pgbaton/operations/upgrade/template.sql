@@ -1,5 +1,5 @@
--- A database that new ones are copied from has no replication, so its tables and sequences are compared as a whole, each
--- time. Null where they are too large for that.
+-- Returns a hash of each table and the value of each sequence in a template database. Templates are not replicated, so they are
+-- compared in full every time. The hash is null if the tables are too large for that.
 create or replace function pgbaton_upgrade.contents() returns table (name text, sum text)
   language sql stable security definer set search_path = pg_catalog, pg_temp
   as $$

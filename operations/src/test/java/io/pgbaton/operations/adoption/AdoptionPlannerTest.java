@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clusters that can be taken over, and what that changes. */
+/** Tests clusters that can be adopted, and the changes that the adoption plans. */
 class AdoptionPlannerTest {
 
     private final SurveyOfThree survey = new SurveyOfThree();

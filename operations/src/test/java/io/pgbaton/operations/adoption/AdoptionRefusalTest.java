@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters that cannot be taken over as they are, and the reason node by node. */
+/** Tests clusters that cannot be adopted, and the reason given for each node. */
 class AdoptionRefusalTest {
 
     private static final String GENERAL = "the cluster cannot be taken over as it is";
@@ -123,7 +123,7 @@ class AdoptionRefusalTest {
         assertRefused(plan, "pg3", "streams from nowhere, not from the primary 10.0.0.1:5432");
     }
 
-    /** A host name there and an address in the cluster file. */
+    /** The standby uses the primary's host name, while the cluster file has its IP address. */
     @Test
     void shouldTakeAStandbyThatCallsThePrimaryOtherwise() {
         // Given

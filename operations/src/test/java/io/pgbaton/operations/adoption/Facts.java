@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Facts of a node that can be taken over, to be changed one at a time. */
+/** Builds the facts of a node that can be adopted, so that a test can change them one at a time. */
 final class Facts {
 
     private final String node;

@@ -14,7 +14,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** pg2 has led since epoch 2, and etcd has nothing of that. */
+/**
+ * Tests a cluster in which pg2 has been the primary since epoch 2, and etcd has no record of that.
+ */
 class LostEpochsTest {
 
     private static final Marker FIRST = new Marker(Epoch.FIRST, "pg1", Lsn.parse("0/1000"));
@@ -58,7 +60,7 @@ class LostEpochsTest {
         assertThat(SurveyOfThree.rule(plan).epoch()).isEqualTo(new Epoch(10));
     }
 
-    /** The recovery that has revoked it is lost with etcd. */
+    /** The recovery that revoked the standby was lost with etcd's data. */
     @Test
     void shouldTakeAStandbyThatFollowsNobody() {
         // Given
@@ -96,7 +98,7 @@ class LostEpochsTest {
                 .containsEntry("pg2", "takes writes, and is not the only one");
     }
 
-    /** Whoever led epoch 2 may have acknowledged what the old primary has not. */
+    /** The primary of epoch 2 may have acknowledged commits that the old primary lacks. */
     @Test
     void shouldRefuseAnOldPrimaryWhoseSuccessorIsAway() {
         // Given

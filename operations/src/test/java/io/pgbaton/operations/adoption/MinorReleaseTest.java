@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** PostgreSQL 17.0 to 17.4 can acknowledge a commit without a standby. */
+/**
+ * Tests the adoption of PostgreSQL 17.0 to 17.4, which can acknowledge a commit without a standby.
+ */
 class MinorReleaseTest {
 
     private final SurveyOfThree survey = new SurveyOfThree();
@@ -53,7 +55,7 @@ class MinorReleaseTest {
         assertThat(survey.plan(1)).isInstanceOf(AdoptionPlan.Feasible.class);
     }
 
-    /** As {@code apply --recover} and a restore in place do. */
+    /** Plans a later epoch, as {@code apply --recover} and an in-place restore do. */
     @Test
     void shouldContinueAnAdoptedClusterInALaterEpoch() {
         // Given

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What a monitor may do is the same whoever runs the nodes. */
+/**
+ * Verifies that the monitor role gets the same grants with Patroni as with plain streaming
+ * replication.
+ */
 class PatroniGrantsTest {
 
     @Test

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** What a survey found of pg1, a primary, and its standbys pg2 and pg3; to be changed by a test. */
+/** The adoption facts of the primary pg1 and its standbys pg2 and pg3, for a test to modify. */
 final class SurveyOfThree {
 
     final Map<String, Facts> facts = new TreeMap<>();

@@ -104,7 +104,7 @@ class AlertBoardTest {
         assertThat(stored()).isEmpty();
     }
 
-    /** A decider of an earlier release opened it, and kept nothing in the store. */
+    /** A decider of an earlier release opened the alert without storing it in etcd. */
     @Test
     void shouldTellTheEndOfWhatTheStoreNeverKnew() {
         // When

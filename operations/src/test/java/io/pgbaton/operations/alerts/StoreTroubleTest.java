@@ -32,7 +32,7 @@ class StoreTroubleTest {
         assertThat(alert.text()).contains("etcd2:2379", "compact", "defrag", "alarm disarm");
     }
 
-    /** Then nothing can be read either. */
+    /** Corruption is worse than a full quota, because etcd then refuses reads too. */
     @Test
     void shouldTellOfCorruptDataFirst() {
         // Given

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Another file for a cluster that is adopted, as a service would store it. */
+/** Tests applying a changed cluster file to an adopted cluster, as a service would. */
 class ClusterFileTest {
 
     static final String YAML =

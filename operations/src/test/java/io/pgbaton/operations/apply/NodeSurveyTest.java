@@ -12,7 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The password file of a dry run, which asks nobody when it must not be used. */
+/** Verifies that a dry run reports an unusable password file without connecting to any node. */
 class NodeSurveyTest {
 
     @TempDir Path folder;

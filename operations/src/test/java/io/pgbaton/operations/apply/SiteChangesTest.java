@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Files with sites, at an etcd whose cluster is adopted. */
+/** Tests applying cluster files with two sites to a cluster that is already adopted. */
 class SiteChangesTest {
     private static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
     private static final String ONE = ClusterFiles.text(3, "pg%d", "10.0.0.%d", "");

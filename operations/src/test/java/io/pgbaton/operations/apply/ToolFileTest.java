@@ -7,7 +7,9 @@ import io.pgbaton.cluster.store.MemoryStore;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** A playbook applies its file with each run, and people apply theirs between. */
+/**
+ * Tests a playbook that applies its file on every run, while operators apply their own in between.
+ */
 class ToolFileTest {
 
     private static final String TOOL =

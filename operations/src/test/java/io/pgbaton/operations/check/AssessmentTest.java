@@ -35,9 +35,10 @@ class AssessmentTest {
     }
 
     /**
-     * Any so many of those who acknowledge may be the only ones to have a commit.
+     * A commit may exist only on any {@code needed} of the synchronous standbys.
      *
-     * @param kinds of each standby: fit, paused, unreachable, an archiver, or fit and not asked for
+     * @param kinds the state of each standby: fit, paused, unreachable, a WAL archiver, or fit but
+     *     not synchronous
      */
     @Property
     void shouldPromiseNoLossOnlyWhereASuccessorHasEachCommit(
@@ -144,7 +145,7 @@ class AssessmentTest {
         assertThat(report.verdict()).isEqualTo(verdict);
     }
 
-    /** Its key outlives it for a while. */
+    /** A stopped Patroni's member key remains in etcd for a while. */
     @Test
     void shouldNotCountOnAPatroniThatHasNoSession() {
         // Given

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whether a standby would be promoted automatically. */
+/**
+ * Tests whether the check predicts that a failover manager would promote a standby automatically.
+ */
 class ManagersTest {
 
     private static final Registration WITNESS =
@@ -115,7 +117,9 @@ class ManagersTest {
                 ConnectionString.at("10.0.0." + number, 5432));
     }
 
-    /** The primary is in location east, and repmgrd runs everywhere. */
+    /**
+     * Builds a repmgr cluster with the primary in location east and repmgrd running on every node.
+     */
     private static Scene repmgr(
             int servers, Set<String> witnessesUp, Registration one, Registration other) {
         Scene scene = new Scene(servers);

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** A remedy follows the cause, and never prevents the failover. */
+/** Verifies that each remedy matches its cause, and never makes a failover impossible. */
 class RemediesTest {
 
     private static final String ENABLE = "synchronous_mode=true";

@@ -20,11 +20,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The primary db1 and its standbys db2 and on, as a superuser sees them; and what a test changes.
+ * A simulated cluster with the primary db1 and the standbys db2, db3 and so on, as a superuser sees
+ * them. Tests modify its fields.
  */
 final class Scene {
 
-    /** A server, and its stream from the primary. */
+    /** A simulated server, and its stream from the primary. */
     static final class Part {
         final int number;
         final Fit fit;
@@ -44,7 +45,7 @@ final class Scene {
         LogicalSlots slots = LogicalSlots.NONE;
         Map<String, Object> tags = Map.of();
 
-        /** The address from which its upstream sees it connect. */
+        /** The client address of this server, as seen by its upstream. */
         String source;
 
         Set<Sight.Visitor> visitors = Set.of();
@@ -66,7 +67,7 @@ final class Scene {
 
     Lead lead = new LedByNobody();
 
-    /** What each Patroni says of its watchdog. */
+    /** Whether each Patroni member reports a working watchdog, by member name. */
     final Map<String, Boolean> guarded = new HashMap<>();
 
     private final List<Part> parts = new ArrayList<>();
@@ -81,14 +82,17 @@ final class Scene {
         return parts.get(number - 1);
     }
 
-    /** The rule of all servers, and the standbys whose word counts. */
+    /**
+     * Sets {@code synchronous_standby_names} on all servers, and marks the given standbys as
+     * synchronous.
+     */
     Scene synchronous(String names, int... acknowledging) {
         parts.forEach(part -> part.names = names);
         Arrays.stream(acknowledging).forEach(number -> db(number).acknowledges = true);
         return this;
     }
 
-    /** Patroni runs on all of them, and its API says so: the roles of db2 and on. */
+    /** Puts all servers under Patroni, whose API reports the given roles for db2, db3 and so on. */
     Scene patroni(String config, String... roles) {
         List<Map<String, Object>> members = new ArrayList<>();
         for (Part part : parts) {

@@ -10,11 +10,13 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
-/** Standbys that have one name, and connect from one address. */
+/** Tests standbys that share one application name and connect from the same address. */
 class StreamsTest {
 
     /**
-     * @param kinds of each standby: current, behind, paused or unreachable
+     * Tries every combination of indistinguishable standbys.
+     *
+     * @param kinds the state of each standby: current, lagging, paused or unreachable
      */
     @Property
     void shouldNeverCallTheWrongStandbySynchronous(

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whether clients could write after the promotion. */
+/** Tests whether the check predicts that clients could write after a promotion. */
 class SuccessionTest {
 
     private static final String STRICT =

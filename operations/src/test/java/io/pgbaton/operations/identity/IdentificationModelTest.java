@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class IdentificationModelTest {
 
-    /** What answers at the node's address instead of the node. */
+    /** The kinds of server that may respond at a node's address instead of the node. */
     enum Stranger {
         OLD_COPY,
         COPY_THAT_WROTE_MORE,
@@ -32,9 +32,11 @@ class IdentificationModelTest {
     }
 
     /**
-     * @param running the nodes that still run
-     * @param newAddress whether the file has a new address; otherwise the old one resolves
-     *     differently
+     * One combination of conditions.
+     *
+     * @param running the nodes that are still running
+     * @param newAddress whether the file has a new address; otherwise the old one resolves to
+     *     another server
      */
     record Case(String node, Set<String> running, boolean newAddress, boolean recovering) {}
 
@@ -192,7 +194,9 @@ class IdentificationModelTest {
         assertThat(scene.identify("pg2", false)).isInstanceOf(IdentityResult.Rejected.class);
     }
 
-    /** It would keep its start time when it is promoted. */
+    /**
+     * The copy would keep its start time when promoted, and then pass for the identified primary.
+     */
     @Test
     void I16_shouldRejectACopyInRecoveryAtThePrimarysOwnAddress() {
         // Given

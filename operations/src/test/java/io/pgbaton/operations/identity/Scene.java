@@ -44,7 +44,7 @@ final class Scene {
     private ClusterSpec declared = ClusterFiles.orders("pg%d", "host-pg%d", "");
     private long clock;
 
-    /** One run of a server. */
+    /** A simulated server process, from its start until it stops. */
     final class Simulated implements Server {
 
         final long started = ++clock;
@@ -130,20 +130,23 @@ final class Scene {
         running.remove(server);
     }
 
-    /** As {@code pgbaton node prepare} does before this server starts. */
+    /** Gives the server a new start token, as {@code pgbaton node prepare} does. */
     void prepare(Simulated server) {
         server.token = "start " + server.started;
         tokens.put(server.name, new StartToken(server.token, NOW));
     }
 
-    /** Puts a server at a node's address: a new one in the file, or the name that it always had. */
+    /**
+     * Puts a server at a node's address: either a new address in the file, or the node's existing
+     * host name.
+     */
     void place(String node, Simulated server, boolean newAddress) {
         String host = newAddress ? "new-host" : "host-" + node;
         byHost.put(host, server);
         declared = declared.mapNodes(each -> each.name().equals(node) ? each.at(host, 5432) : each);
     }
 
-    /** Makes a node one that was only just added to the cluster file. */
+    /** Removes a node's identity, as if it had just been added to the cluster file. */
     void forget(String node) {
         identities =
                 identities.of(

@@ -37,7 +37,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Doors that the lab does not have: to a copy, to a primary that stays, and one that shuts. */
+/**
+ * Tests client endpoints that the lab cannot provide: one that routes to a copy, one that stays on
+ * the old primary, and one that stops accepting connections.
+ */
 class MeasurementTest {
 
     private static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
@@ -193,7 +196,7 @@ class MeasurementTest {
         return Objects.requireNonNull(store.value(KEY));
     }
 
-    /** The decider answers when the clock is read beside a request that waits. */
+    /** Returns the time, and lets the simulated decider answer any pending request. */
     private Instant now() {
         if (store.get(KEY).filter(found -> found.value().waiting()).isPresent()) {
             decider.run();
@@ -279,7 +282,10 @@ class MeasurementTest {
         return new Topology(epoch, primary, rule, null, timeline, NOON, "a test");
     }
 
-    /** Answers each statement with all that any of them asks for. */
+    /**
+     * A session behind the endpoint. It answers every statement with all the columns that any of
+     * them selects.
+     */
     private final class Behind extends FakeSession {
 
         @Override

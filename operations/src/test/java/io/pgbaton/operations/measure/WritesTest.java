@@ -11,13 +11,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The figures, and how they are judged. Ordered at 100 ms, ended at 400, stopped at 1000. */
+/**
+ * Tests the client statistics and their limits. The switchover is requested at 100 ms and ends at
+ * 400 ms, and the writers stop at 1000 ms.
+ */
 class WritesTest {
 
     private static final Writes.Moments AT = new Writes.Moments(ms(100), ms(400), ms(1000));
     private static final Limits USUAL = new Limits(null, 0);
 
-    /** Waits from 90 to 390 ms. */
+    /** The attempts of a writer that waits from 90 to 390 ms. */
     private static final List<Attempt> WAITS =
             List.of(
                     ok(1, 30, 1),

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A backup as a service would wait for it. */
+/** Tests requesting a backup and waiting for it, as a service would. */
 class BackupRunsTest {
 
     private static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
@@ -96,7 +96,7 @@ class BackupRunsTest {
                 .hasMessageContaining("leave out --incremental");
     }
 
-    /** A scheduler of an earlier version has written it. */
+    /** A scheduler of an earlier version wrote the record without the field {@code incremental}. */
     @Test
     void shouldReadARunThatSaysNothingOfItsType() {
         // Given

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A switchover as a service would ask for it. */
+/** Tests requesting a switchover, as a service would. */
 class SwitchoverOrdersTest {
 
     private static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
@@ -58,7 +58,7 @@ class SwitchoverOrdersTest {
         assertThat(answered.state()).isEqualTo(State.REFUSED);
     }
 
-    /** As a decider does. */
+    /** Refuses the pending request, as a decider would. */
     private void answer() {
         Versioned<SwitchoverRequest> found = store.get(KEY).orElseThrow();
         SwitchoverRequest answered = found.value().answered(State.REFUSED, "it is held", null);

@@ -128,7 +128,7 @@ class UpgradeOrdersTest {
                 .containsExactly("bob", State.ASKED);
     }
 
-    /** The decider tells there how far it is, while somebody asks for the next step. */
+    /** The decider writes its progress to the same key while an operator requests the next step. */
     @Test
     void shouldAskAllTheSameWhereTheOrderHasJustChanged() {
         // Given

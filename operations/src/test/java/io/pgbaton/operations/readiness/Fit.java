@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A node with nothing to mend, and what a test changes of it. */
+/** Builds the facts of a node that has no readiness problems, for a test to modify. */
 public final class Fit {
 
     private final int number;
@@ -48,7 +48,7 @@ public final class Fit {
         set(ServerSettings.IDLE_SLOTS, "0");
     }
 
-    /** The node with this number: the first is the primary. */
+    /** Returns a builder for the node with the given number. Node 1 is the primary. */
     public static Fit node(int number) {
         return new Fit(number);
     }
@@ -62,7 +62,7 @@ public final class Fit {
         return this;
     }
 
-    /** What the server refuses in its files. */
+    /** Adds errors to the server's configuration files. */
     Fit flawed(boolean takesTheRest, String... all) {
         flaws = List.of(all);
         reloads = takesTheRest;
@@ -99,7 +99,7 @@ public final class Fit {
         return this;
     }
 
-    /** Whom its pg_hba.conf lets in, any address or this one, and where. */
+    /** Sets pg_hba.conf to accept the given address (0.0.0.0 for any) for the given databases. */
     public Fit letting(String address, String... databases) {
         hba = lets(address, databases);
         return this;

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The roles are app, m, orders and r, which replicates; the databases are orders and postgres. */
+/**
+ * Tests the comparison of pg_hba.conf files, with the roles app, m, orders and r (the replication
+ * role), and the databases orders and postgres.
+ */
 class HbaDifferencesTest {
 
     private final TwoNodes nodes = new TwoNodes();

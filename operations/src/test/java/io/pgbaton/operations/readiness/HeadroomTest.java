@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What pg1 runs out of. */
+/** Tests the findings for a node that runs out of connections, WAL senders or transaction IDs. */
 class HeadroomTest {
 
     private static final long MANY = 1_000_000_000;
@@ -18,7 +18,7 @@ class HeadroomTest {
         assertThat(found(new Headroom(1, 1, MANY, "orders")).defects()).isEmpty();
     }
 
-    /** That is no reason to keep the write role where it is. */
+    /** Exhausted connections are critical, but do not block a switchover. */
     @Test
     void shouldCallAPersonAtOnceWhereClientsAreShutOut() {
         // When

@@ -9,7 +9,9 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Roles: c controls, m monitors, r replicates. */
+/**
+ * Tests the login checks, with the control role c, the monitor role m and the replication role r.
+ */
 class LoginFitnessTest {
 
     private static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The pool connects from 10.5.0.1, and m is the monitors' role. */
+/**
+ * Tests the check of application logins. The pool connects from 10.5.0.1, and m is the monitor
+ * role.
+ */
 class PoolClientAccessTest {
 
     private static final PoolClient APP =

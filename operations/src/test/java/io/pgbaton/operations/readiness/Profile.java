@@ -12,7 +12,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A node that serves as the others do, and what a test changes of it. Its address is 10.0.0.N. */
+/**
+ * Builds the profile of a node with the address 10.0.0.N. All nodes are identical until a test
+ * modifies them.
+ */
 final class Profile {
 
     private final int number;
@@ -39,10 +42,10 @@ final class Profile {
     final Map<String, String> collationVersions = new TreeMap<>();
     final List<NodeProfile.Slot> slots = new ArrayList<>();
 
-    /** Whether the role may read its files and list its libraries. */
+    /** Whether the role may read the node's files and list its libraries. */
     boolean readable = true;
 
-    /** The first is the primary. */
+    /** Creates the profile of the node with the given number. Node 1 is the primary. */
     Profile(int number) {
         this.number = number;
         this.inRecovery = number > 1;
@@ -53,7 +56,10 @@ final class Profile {
         return this;
     }
 
-    /** Lines as in the file, separated by semicolons; a list of names has ampersands. */
+    /**
+     * Sets the lines of pg_hba.conf. Lines are separated by semicolons, and names in a list by
+     * ampersands.
+     */
     void admits(String lines) {
         hba = hba(lines);
     }

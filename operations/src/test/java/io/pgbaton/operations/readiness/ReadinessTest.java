@@ -35,7 +35,7 @@ class ReadinessTest {
         assertThat(readiness().defects()).isEmpty();
     }
 
-    /** A switchover stays possible, because the update needs one. */
+    /** The warning must not block a switchover, because the update needs one. */
     @Test
     void shouldWarnOfAReleaseThatAcknowledgesCommitsWithoutAStandby() {
         // Given
@@ -112,7 +112,7 @@ class ReadinessTest {
                                 + " pg_hba.conf: once it is the primary, that one cannot follow; add the line, and reload");
     }
 
-    /** Only the server itself knows its networks. */
+    /** Only the server itself knows which networks {@code samenet} matches. */
     @Test
     void shouldSayWhereItDoesNotKnowWhetherStandbysAreLetIn() {
         // Given

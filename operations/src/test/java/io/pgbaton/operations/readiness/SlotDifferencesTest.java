@@ -45,7 +45,7 @@ class SlotDifferencesTest {
         assertThat(nodes.verdict()).isEqualTo(cause.isEmpty() ? "same" : "weak");
     }
 
-    /** The copy that is left over falls behind. */
+    /** An existing copy of the slot falls behind once synchronization is off. */
     @Test
     void shouldNameTheSettingThatStopsTheSynchronization() {
         // Given

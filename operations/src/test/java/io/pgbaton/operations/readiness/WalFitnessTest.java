@@ -48,7 +48,7 @@ class WalFitnessTest {
         assertThat(told(slot("pgbaton_7_pg2", true, 2048, "reserved"))).isEmpty();
     }
 
-    /** Whoever dropped such a slot would have to begin the upgrade again. */
+    /** Dropping such a slot would mean starting the upgrade again. */
     @Test
     void shouldLeaveTheSlotsOfAMajorUpgradeAloneUntilTheyKeepMuch() {
         assertThat(told(slot("pgbaton_upgrade_16419", false, 2048, "extended"))).isEmpty();

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Walks through everything that can happen to a cluster that goes back in time, in any order: each
- * host crashes, what a node has read is old when it acts by it, and the order is taken back.
+ * Explores every interleaving of an in-place restore, in which any host can crash, a node can act
+ * on outdated information, and the request can be canceled.
  */
 class BackInTimeModelTest {
 
@@ -34,7 +34,7 @@ class BackInTimeModelTest {
     private static final String SOURCE = "pg1";
     private static final List<String> NODES = List.of(SOURCE, "pg2", "pg3");
 
-    /** What a node has decided by what it read, and not done yet. */
+    /** The action that a node has decided on but not carried out yet. */
     private enum Plan {
         NONE,
         START_AS_IT_IS,
@@ -70,8 +70,10 @@ class BackInTimeModelTest {
     }
 
     /**
-     * @param order null: nobody has given one yet
-     * @param gone who is off until the cluster has gone on
+     * One state of the whole cluster.
+     *
+     * @param order the state of the restore request; null if there is none yet
+     * @param gone the nodes that are off until the restore has completed
      */
     private record World(@Nullable State order, Set<String> gone, Map<String, Node> nodes) {
 
@@ -110,7 +112,7 @@ class BackInTimeModelTest {
         }
     }
 
-    /** Whatever has crashed when: some way leads to a cluster that serves. */
+    /** After any sequence of crashes, some path leads to a cluster that serves clients. */
     @Test
     void shouldNeverBeStuck() {
         // Given
@@ -145,7 +147,7 @@ class BackInTimeModelTest {
                 && world.all(node -> node.runs() && node.restored() == restored);
     }
 
-    /** Every state, each with those that may come next. */
+    /** Returns every reachable state, with its possible successors. */
     private static Map<World, List<World>> reached(Set<String> gone) {
         Map<String, Node> nodes = new HashMap<>();
         NODES.forEach(name -> nodes.put(name, gone.contains(name) ? Node.OLD.stopped() : Node.OLD));
@@ -168,7 +170,8 @@ class BackInTimeModelTest {
             next.add(world.in(State.RUNNING));
         } else if (world.order() == State.RUNNING) {
             next.add(world.in(State.CANCELLED));
-            // It arms them and has a marker flushed by all, so they have to run.
+            // // The decider arms the nodes and waits for all to flush a marker, so they must be
+            // running.
             if (BackInTime.awaited(order(world), NODES, told(world)).isEmpty()
                     && world.all(Node::runs)) {
                 next.add(world.in(State.DONE));
@@ -196,7 +199,7 @@ class BackInTimeModelTest {
         return act == null ? List.of() : List.of(world.with(name, act.apply(node)));
     }
 
-    /** Somebody else runs with restored data. */
+    /** Returns whether another node is running with the restored data. */
     private static boolean copyable(World world, String name) {
         return world.nodes().entrySet().stream()
                 .anyMatch(

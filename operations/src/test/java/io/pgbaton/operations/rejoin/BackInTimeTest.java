@@ -35,7 +35,7 @@ class BackInTimeTest {
                 .isInstanceOf(BackInTime.Restore.class);
     }
 
-    /** He answers for it that it is off. */
+    /** The request's author vouches that the node is off. */
     @Test
     void shouldTakeTheAuthorsWordForANodeThatIsGone() {
         assertThat(next("pg1", "", order(Set.of("pg3")), Map.of("pg2", Step.STOPPED)))
@@ -85,7 +85,7 @@ class BackInTimeTest {
         assertThat(BackInTime.of("pg2", "", true, cancelled, Map.of(), ALL, "pg1")).isEmpty();
     }
 
-    /** As somebody said that it was gone, it could not be asked to take part. */
+    /** The node was declared gone, so it did not take part in the restore. */
     @Test
     void shouldCopyThePrimaryWhereANodeComesBackWithDataFromBefore() {
         // Given
@@ -105,7 +105,10 @@ class BackInTimeTest {
         assertThat(BackInTime.of("pg4", "", false, done, Map.of(), ALL, "pg1")).isEmpty();
     }
 
-    /** Whatever etcd and all nodes have lost: nobody has ever obeyed so high an epoch. */
+    /**
+     * The epoch is above any that a node can have promised, even if etcd and all nodes have lost
+     * their records.
+     */
     @Test
     void shouldPromiseTheRestoredDataToAnEpochAboveAll() {
         assertThat(Restoration.above(Epoch.NONE).epoch()).isEqualTo(new Epoch(1000));

@@ -114,7 +114,7 @@ class PreparationTest {
         }
     }
 
-    /** A sealed primary starts without a question to programs that may not be there. */
+    /** A sealed primary must start without running external programs, which may be missing. */
     @Test
     void shouldNotTakeASealedPrimaryForOneThatMayNotHaveBeenPromoted() {
         // Given
@@ -178,7 +178,10 @@ class PreparationTest {
         assertThat(preparation).isEqualTo(new Preparation.Follow("pg2", new Epoch(6), false));
     }
 
-    /** I13, 6: also one that would start as a standby, for it followed what was abandoned. */
+    /**
+     * I13, 6: a node that would start as a standby is re-cloned too, because it followed an
+     * abandoned candidate.
+     */
     @Test
     void shouldOnlyCloneAStandbyThatIsOnRecord() {
         // Given
@@ -204,7 +207,7 @@ class PreparationTest {
         assertThat(preparation).isEqualTo(new Preparation.Follow("pg1", new Epoch(6), true));
     }
 
-    /** It has never promised itself to that epoch, so it has never followed its candidate. */
+    /** The node never promised that epoch, so it never followed that epoch's candidate. */
     @Test
     void shouldNotMindARecordOfAnEpochThatTheNodeHasNotHeardOf() {
         // Given
@@ -217,7 +220,7 @@ class PreparationTest {
         assertThat(preparation).isInstanceOf(Preparation.AsItIs.class);
     }
 
-    /** Its data may be needed until a later epoch is sealed. */
+    /** The standby's data may be needed until a later epoch is sealed. */
     @Test
     void shouldStartAStandbyOnRecordAsItIsWhileAJournalIsOpenOrNothingLaterIsSealed() {
         // Given
@@ -246,7 +249,7 @@ class PreparationTest {
         assertThat(preparation).isInstanceOf(Preparation.AsItIs.class);
     }
 
-    /** V1, and: nobody but the sealed primary starts as a primary once there is an epoch. */
+    /** Covers V1, and that only the sealed primary starts as a primary once there is an epoch. */
     @Test
     void shouldNeverFollowAnEpochBelowThePromise() {
         // Given

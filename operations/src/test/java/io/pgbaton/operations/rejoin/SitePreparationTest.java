@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** pg1 of site a is about to start. */
+/** Tests the decision for pg1 of site a, which is about to start. */
 class SitePreparationTest {
     private static final Preparation START = new Preparation.AsItIs("as usual");
     private static final Topology HOME = topology(5, "pg1", "pg2", 2);

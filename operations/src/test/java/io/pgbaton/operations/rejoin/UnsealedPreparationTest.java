@@ -21,7 +21,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Epoch 4 is sealed, pg1 its primary; a recovery to epoch 5 is open and needs somebody's word. */
+/**
+ * Tests starting a node while a recovery to epoch 5 is open and lacks an acknowledgement. Epoch 4
+ * is sealed, with pg1 as its primary.
+ */
 class UnsealedPreparationTest {
 
     private static final Epoch FIVE = new Epoch(5);
@@ -31,7 +34,7 @@ class UnsealedPreparationTest {
     private @Nullable Refusal refusal;
     private Epoch sealed = new Epoch(4);
 
-    /** H5: nobody else is left to acknowledge its marker. */
+    /** H5: no other node is left to acknowledge the candidate's marker. */
     @Test
     void shouldLetAnOldPrimaryFollowAPromotedCandidateThatCannotBeSealedWithoutIt() {
         // Given
@@ -44,7 +47,10 @@ class UnsealedPreparationTest {
         assertThat(preparation).isEqualTo(new Preparation.Follow("pg2", FIVE, false));
     }
 
-    /** H7: it was killed in mid-promotion, and the old primary cannot be sealed without it. */
+    /**
+     * H7: the candidate was killed in mid-promotion, and the old primary cannot be sealed without
+     * it.
+     */
     @Test
     void shouldLetAFormerCandidateFollowTheOldPrimaryThatTakesTheRoleBack() {
         // Given
@@ -61,7 +67,7 @@ class UnsealedPreparationTest {
         assertThat(List.of(unasked, noVoter)).hasOnlyElementsOfType(Preparation.Wait.class);
     }
 
-    /** Nobody can be asked what etcd has lost while he waits for etcd. */
+    /** A node that waits for etcd cannot be queried for the records that etcd has lost. */
     @Test
     void shouldStartEveryNodeAsItIsWhileTheyKnowMoreThanEtcd() {
         // Given
@@ -101,7 +107,7 @@ class UnsealedPreparationTest {
                 .hasOnlyElementsOfType(Preparation.Wait.class);
     }
 
-    /** It has more than the candidate, or cannot prove that it has not. */
+    /** The standby has more WAL than the candidate, or cannot prove that it does not. */
     @Test
     void shouldRecloneAStandbyThatLeftTheCandidatesLineAndIsNeeded() {
         // Given
@@ -131,7 +137,7 @@ class UnsealedPreparationTest {
                 .hasOnlyElementsOfType(Preparation.AsItIs.class);
     }
 
-    /** Its data hold every acknowledged commit, and nobody can be promoted. */
+    /** The old primary has every acknowledged commit, and no other node can be promoted. */
     @Test
     void shouldStartTheOldPrimaryThatIsToTakeTheRoleBack() {
         // Given
@@ -165,7 +171,7 @@ class UnsealedPreparationTest {
                 .hasOnlyElementsOfType(Preparation.Wait.class);
     }
 
-    /** H3: it was promoted in an epoch that was given up, and may go on in the next. */
+    /** H3: the node was promoted in an abandoned epoch, and may continue in the next one. */
     @Test
     void shouldStartTheCandidateThatWasGivenUpLastAndIsAskedFor() {
         // Given
@@ -197,7 +203,10 @@ class UnsealedPreparationTest {
         assertThat(List.of(another, unasked)).hasOnlyElementsOfType(Preparation.Wait.class);
     }
 
-    /** I13, 6: what left the line of a sealed epoch is recloned in that one, too. */
+    /**
+     * I13, 6: a standby that diverged from a sealed epoch's timeline is re-cloned in that same
+     * epoch.
+     */
     @Test
     void shouldRecloneAStandbyThatLeftTheSealedLine() {
         // Given
@@ -241,7 +250,7 @@ class UnsealedPreparationTest {
         return new Refusal(new Epoch(epoch), veto, "a reason", against, Instant.EPOCH);
     }
 
-    /** pg2 is promoted, and waits for this voter. */
+    /** Returns a journal in which pg2 is promoted and waits for the given voter. */
     private static Journal sealing(String voter) {
         return chosen(voter).in(RecoveryPhase.SEALING);
     }

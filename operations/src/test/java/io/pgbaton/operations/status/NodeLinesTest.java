@@ -15,7 +15,7 @@ class NodeLinesTest {
 
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
-    /** Its disk is full, say, and nothing that a standby could lack is written. */
+    /** For example, the primary's disk is full, so it writes nothing that a standby could lack. */
     @Test
     void shouldNotCountAStandbyAsBehindAPrimaryThatWritesNothing() {
         // Given
@@ -29,7 +29,7 @@ class NodeLinesTest {
         assertThat(lines.getLast().noReads()).isNull();
     }
 
-    /** Its log is on disk there, but what it shows is old. */
+    /** The standby has the WAL on disk, but queries on it see old data. */
     @Test
     void shouldCountAStandbyWhoseReplayIsPausedAsBehind() {
         // When
@@ -42,8 +42,10 @@ class NodeLinesTest {
     }
 
     /**
-     * @param primary the newest heartbeat there
-     * @param standby the newest one that it shows
+     * Returns the status rows of a primary and its standby.
+     *
+     * @param primary the newest heartbeat on the primary
+     * @param standby the newest heartbeat that is visible on the standby
      */
     private static List<ClusterStatus.NodeLine> lines(Instant primary, Instant standby) {
         NodeState.Receiver receiver = new NodeState.Receiver("streaming", "h", 5432, "s", 1L);

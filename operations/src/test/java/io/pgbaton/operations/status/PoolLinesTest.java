@@ -15,7 +15,7 @@ class PoolLinesTest {
 
     private static final Instant NOW = Instant.parse("2026-12-22T10:00:00Z");
 
-    /** One vantage is enough: each goes the same way from the pool on. */
+    /** One vantage is enough, because all use the same path from the pool to the server. */
     @Test
     void shouldNotCallAPoolServingThatLetsNobodyNewIn() {
         // Given

@@ -49,7 +49,7 @@ class ReadDoorTest {
                 .contains("whenNone");
     }
 
-    /** What an old primary shows may never have been committed. */
+    /** An old primary may show data that the cluster never committed. */
     @Test
     void shouldLeadToNoPrimaryWhileItsRoleMovesOrItIsSilent() {
         assertThat(door(Reads.WhenNone.PRIMARY, true, PRIMARY, BEHIND).objection(PRIMARY))

@@ -46,7 +46,7 @@ class SchemaChangesTest {
         assertThat(other.against(one)).isEqualTo(one.against(other));
     }
 
-    /** They are on both sides, and yet rows would be missing, or would be others. */
+    /** The tables exist on both sides, but their rows would be missing or different. */
     @Test
     void shouldNameTablesThatNobodyReplicatesOrThatOthersHaveWrittenTo() {
         // Given
@@ -67,7 +67,7 @@ class SchemaChangesTest {
                 .containsExactly(new Difference(Kind.LEFT_OUT, "rows of public.late"));
     }
 
-    /** They would find that out when it is too late. */
+    /** Otherwise clients would discover the problem only after the switch. */
     @Test
     void shouldNameWhatKeepsClientsOut() {
         // Given
@@ -81,7 +81,7 @@ class SchemaChangesTest {
         assertThat(few.against(NONE)).isEmpty();
     }
 
-    /** Each version's catalogs have columns that the other one's lack. */
+    /** Each version's catalogs have columns that the other version lacks. */
     @Test
     void shouldCompareWhatBothVersionsKnow() throws NodeException {
         // Given
@@ -116,7 +116,7 @@ class SchemaChangesTest {
         assertThat(found).extracting(Difference::name).contains("role ann", "role ann in orders");
     }
 
-    /** What moves all the time is compared when nobody writes any more, if that is little. */
+    /** Rows that keep changing are compared after writes have stopped, if that is quick enough. */
     @Test
     void shouldNameTablesThatAreNotKnownToHaveTheSameRows() {
         // Given
@@ -146,7 +146,7 @@ class SchemaChangesTest {
                 .containsExactly("public.t");
     }
 
-    /** An upgrade that an earlier release has begun can be ended by this one. */
+    /** This release can finish an upgrade that an earlier release of pgbaton started. */
     @Test
     void shouldCompareAsAnEarlierReleaseWhereThatHasRemembered() throws NodeException {
         // Given
@@ -172,7 +172,7 @@ class SchemaChangesTest {
                 .hasMessageContaining("pgbaton major-upgrade grants | psql");
     }
 
-    /** What a primary answers. */
+    /** A fake primary that records queries and returns canned answers. */
     private static final class Side implements SchemaChanges.Question {
 
         private final List<String> asked = new ArrayList<>();

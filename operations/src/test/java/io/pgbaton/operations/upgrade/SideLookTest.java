@@ -91,7 +91,7 @@ class SideLookTest {
         assertThat(look(order()).behind()).isNull();
     }
 
-    /** The worker is started again and again, and its slot looks as if somebody read there. */
+    /** The failing worker keeps restarting, so its slot appears to have a consumer. */
     @Test
     void shouldTellWhatTheServerComplainsOfUntilThatIsBehindIt() {
         // Given
@@ -128,7 +128,10 @@ class SideLookTest {
                 .contains("table public.late in orders");
     }
 
-    /** The log is held from the first copy on, and nobody reads it before the last one is made. */
+    /**
+     * The slots retain WAL from the first copy on, but have no consumer until the last copy is
+     * complete.
+     */
     @Test
     void shouldAskOnlyForWhatIsHeldWhileTheOtherSideIsMade() {
         // Given
