@@ -9,22 +9,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The primary pg1 and its standby pg2, to be made different and compared. */
+/** The primary pg1 and its standby pg2, which a test modifies and then compares. */
 final class TwoNodes {
 
     final Profile primary = new Profile(1);
     final Profile standby = new Profile(2);
 
-    /** By database; the role cannot connect to the others. */
+    /** The usage of each readable database. Connections to other databases are rejected. */
     final Map<String, DatabaseUsage> usage = new TreeMap<>();
 
     /** The databases that the comparison has connected to. */
     final List<String> entered = new ArrayList<>();
 
-    /** The rest of the cluster file. */
+    /** Additional lines for the cluster file. */
     String file = "";
 
-    /** Sets a setting on each of them. */
+    /** Sets a setting on both nodes. */
     void set(String name, String onPrimary, String onStandby) {
         primary.settings.put(name, onPrimary);
         standby.settings.put(name, onStandby);
@@ -40,7 +40,7 @@ final class TwoNodes {
                 .of(Map.of("pg1", primary.build(), "pg2", standby.build()));
     }
 
-    /** The weight of the worst finding; "unknown" or "same" where there is none. */
+    /** Returns the weight of the most severe finding, or "unknown" or "same" if there is none. */
     String verdict() {
         Readiness found = compare();
         if (!found.defects().isEmpty()) {
