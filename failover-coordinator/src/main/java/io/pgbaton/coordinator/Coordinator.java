@@ -57,7 +57,9 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** The service: it takes part in the election of every cluster's decider. */
+/**
+ * The failover-coordinator service. Takes part in the election of the decider for every cluster.
+ */
 @ApplicationScoped
 @Startup
 public class Coordinator {
@@ -65,7 +67,7 @@ public class Coordinator {
     private static final Logger LOG = Logger.getLogger(Coordinator.class);
     private static final Duration MONITOR_CONNECT = Duration.ofMillis(500);
 
-    /** The ordinal of the settings that the service comes with, by MicroProfile Config. */
+    /** The MicroProfile Config ordinal of the service's built-in settings. */
     private static final int OWN_SETTINGS = 250;
 
     private final Map<String, DeciderElection> elections = new ConcurrentHashMap<>();
@@ -164,8 +166,9 @@ public class Coordinator {
     }
 
     /**
-     * Whether the next piece of news may convict: this replica decides, and no recovery is under
-     * way, which goes by what it finds on the nodes and has better use for the processor.
+     * Returns whether the next observation could trigger a failover: this coordinator is the
+     * decider of a cluster with no recovery in progress. A running recovery reads the nodes
+     * directly, and needs the CPU more than the polling does.
      */
     private boolean judging() {
         return deciding().stream()
@@ -183,7 +186,10 @@ public class Coordinator {
         }
     }
 
-    /** Whether a vantage that a cluster names has told nothing although it was asked. */
+    /**
+     * Returns whether any vantage of a cluster that this coordinator decides for has stopped
+     * answering polls.
+     */
     private boolean unheard() {
         return deciding().stream()
                 .anyMatch(
@@ -199,7 +205,7 @@ public class Coordinator {
                                         .isPresent());
     }
 
-    /** Whether some cluster that names this vantage would know more by asking it. */
+    /** Returns whether a cluster that uses this vantage needs fresh observations from it. */
     private boolean wanted(String vantage) {
         return deciding().stream()
                 .filter(cluster -> names(cluster, vantage))
@@ -238,8 +244,8 @@ public class Coordinator {
     }
 
     /**
-     * The store has lost data. A lease may have outlived that, and a term goes by what it has read:
-     * each begins anew.
+     * Restarts a cluster's election after etcd has lost data. The lease may have survived the loss,
+     * but the running term relies on what it read before, so it must end.
      */
     private void lost(ClusterView before) {
         oldCopies.mark(before);
@@ -261,7 +267,7 @@ public class Coordinator {
         }
         elections.computeIfAbsent(
                 view.name(), cluster -> new DeciderElection(context(cluster), instance, address));
-        // It may be an order.
+        // Wake the decider: the change may be an operator's request.
         evidence(view.name()).wake();
     }
 
@@ -281,17 +287,17 @@ public class Coordinator {
                 pods);
     }
 
-    /** Whether the store was read at least once. */
+    /** Returns whether etcd has been read at least once. */
     public boolean ready() {
         return feed.loaded();
     }
 
-    /** Whether the store answers. */
+    /** Returns whether etcd has responded recently. */
     public boolean storeAnswers() {
         return feed.fresh();
     }
 
-    /** The clusters that this replica decides. */
+    /** Returns the clusters for which this coordinator is the decider. */
     public List<String> deciding() {
         return elections.entrySet().stream()
                 .filter(e -> e.getValue().deciding())

@@ -11,19 +11,25 @@ import java.util.Optional;
 @ConfigMapping(prefix = "pgbaton")
 public interface CoordinatorConfig {
 
-    /** This process's name, unique among the coordinators. */
+    /** The name of this process, unique among the coordinators. */
     @WithDefault("${hostname:coordinator}")
     String instance();
 
-    /** Where others reach this process's HTTP interface; the listening address where not given. */
+    /**
+     * The address at which other services reach this process over HTTP. Defaults to the listening
+     * address.
+     */
     Optional<String> advertisedAddress();
 
-    /** The programs that cluster files may have it run, as they name them; all where not given. */
+    /**
+     * The programs that this process may run for cluster files, spelled as in those files. If
+     * unset, all programs are allowed.
+     */
     Optional<List<String>> programs();
 
     /**
-     * Whether the nodes are pods of this one's namespace, named like them: then it labels them for
-     * Services, and restarts them.
+     * Whether the nodes are Kubernetes pods in the coordinator's namespace, each named after its
+     * node. If so, the coordinator labels the pods for Services and restarts them.
      */
     @WithDefault("false")
     boolean pods();
@@ -38,56 +44,65 @@ public interface CoordinatorConfig {
 
     Fleet fleet();
 
-    /** The store of truth. */
+    /** The connection to etcd, which stores every decision. */
     interface Etcd extends EtcdSettings {
-        /** {@code http://host:port} of each member. */
+        /** The URL of each etcd member, as {@code http://host:port}. */
         List<String> endpoints();
     }
 
-    /** The decider's lease (I1). */
+    /** The timing of the decider's lease (I1). */
     interface LeaseTimes {
-        /** Whole seconds; renewed each sixth of it. */
+        /** The lease's time to live, in whole seconds. The lease is renewed six times per TTL. */
         @WithDefault("3s")
         Duration ttl();
 
-        /** What must be left of it when a step ends. */
+        /** The time that must be left on the lease when a step ends. */
         @WithDefault("1s")
         Duration margin();
     }
 
-    /** Bounds of a recovery's steps. */
+    /** The timeouts of the steps of a recovery. */
     interface Steps {
-        /** One statement on a node. */
+        /** The timeout of one SQL statement on a node. */
         @WithDefault("800ms")
         Duration statement();
 
-        /** A revoked standby replays what it received. */
+        /** The time allowed for a revoked standby to replay the WAL that it has received. */
         @WithDefault("2s")
         Duration drain();
 
-        /** A promotion is seen. */
+        /** The time allowed for a requested promotion to become visible on the candidate. */
         @WithDefault("2s")
         Duration promote();
 
-        /** A marker is acknowledged, before the next look. */
+        /** The time that one attempt waits for the voters to acknowledge a marker. */
         @WithDefault("2s")
         Duration acknowledge();
     }
 
-    /** A planned switchover. */
+    /** The settings of a planned switchover. */
     interface Planned {
-        /** By then its candidate is chosen, or the old primary takes the writes back. */
+        /**
+         * The time within which the candidate must be chosen. Otherwise the switchover is rolled
+         * back to the old primary.
+         */
         @WithDefault("2s")
         Duration deadline();
     }
 
-    /** What automation may do to all clusters together; beyond it failovers wait for a person. */
+    /**
+     * The limit on automatic failovers across all clusters. Failovers beyond the limit wait for an
+     * operator.
+     */
     interface Fleet {
-        /** So many clusters may be failed over within the window. */
+        /** The number of clusters that may fail over within the window. */
         @WithDefault("3")
         int most();
 
-        /** Or so many per cent of those that are declared, where that is more. */
+        /**
+         * The percentage of all declared clusters that may fail over within the window, if that is
+         * more than {@code most}.
+         */
         @WithDefault("10")
         int percent();
 

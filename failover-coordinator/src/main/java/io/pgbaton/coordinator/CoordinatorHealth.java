@@ -6,7 +6,10 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Ready once the store was read; without etcd it lives on, and decides nothing. */
+/**
+ * Reports the service as ready once etcd has been read. While etcd is unreachable, the service
+ * keeps running but makes no decisions.
+ */
 @Readiness
 @ApplicationScoped
 public class CoordinatorHealth implements HealthCheck {

@@ -1,4 +1,7 @@
-/** The failover-coordinator service: judges, and decides on a promotion through an etcd lease. */
+/**
+ * The failover-coordinator service, which detects the failure of a primary and decides on
+ * promotions while it holds an etcd lease.
+ */
 @NullMarked
 package io.pgbaton.coordinator;
 

@@ -15,18 +15,18 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the monitors see: the newest sightings of one cluster, and a wake-up for who waits for them.
- * Thread-safe.
+ * Holds the health-monitors' latest observations of one cluster, and wakes the threads that wait
+ * for new ones. Thread-safe.
  */
 public final class EvidenceFeed {
 
     /**
-     * A vantage that has told nothing for longer is asked. Sightings count for a second, and are as
-     * old as the time between two probes when they are told.
+     * A vantage that has reported nothing for longer than this is polled. Observations are valid
+     * for one second, and can already be one probe interval old when they are reported.
      */
     static final Duration SILENCE = Duration.ofMillis(400);
 
-    /** One that was asked for so long and tells nothing cannot be asked. */
+    /** A vantage that has answered no poll for this long counts as unreachable. */
     private static final Duration UNHEARD = Duration.ofSeconds(3);
 
     private final EvidenceBook book = new EvidenceBook();
@@ -46,8 +46,9 @@ public final class EvidenceFeed {
     }
 
     /**
-     * Takes an observation that came by Kafka now, if its vantage cannot be asked itself: whoever
-     * writes to Kafka has no say in the others.
+     * Adds an observation that has just arrived through Kafka, but only if its vantage cannot be
+     * polled directly. A Kafka producer therefore cannot influence the evidence of the other
+     * vantages.
      */
     public synchronized void add(NodeObserved seen) {
         if (isUnheard(seen.vantage()) && take(seen, nanos.getAsLong())) {
@@ -56,11 +57,12 @@ public final class EvidenceFeed {
     }
 
     /**
-     * Takes what a monitor answered when it was asked.
+     * Adds the observations from a monitor's response to a poll.
      *
-     * @param clock what its wall clock showed then; null where it did not say: then nothing is
-     *     taken before it was read once, since nobody knows how old it is
-     * @param askedNanos {@link System#nanoTime} before it was asked
+     * @param clock the monitor's wall clock at the time of the response, or null if unknown; a
+     *     response without it is ignored until that clock has been read once, because the age of
+     *     its observations is unknown
+     * @param askedNanos {@link System#nanoTime} before the request was sent
      */
     public synchronized void answered(
             String vantage, @Nullable Instant clock, long askedNanos, List<NodeObserved> seen) {
@@ -84,12 +86,15 @@ public final class EvidenceFeed {
         return taken;
     }
 
-    /** Whether this vantage should be asked: it has told nothing for a while, or never. */
+    /**
+     * Returns whether this vantage should be polled, because it has not reported recently or at
+     * all.
+     */
     public synchronized boolean wantsAnswer(String vantage) {
         return silentFor(vantage, SILENCE);
     }
 
-    /** Whether this vantage has told nothing although it was asked again and again. */
+    /** Returns whether this vantage has not responded despite repeated polls. */
     public synchronized boolean isUnheard(String vantage) {
         return silentFor(vantage, UNHEARD);
     }
@@ -99,12 +104,12 @@ public final class EvidenceFeed {
         return told == null || nanos.getAsLong() - told > length.toNanos();
     }
 
-    /** All that is known, aged to now. */
+    /** Returns the latest observations with their current ages. */
     public synchronized Evidence now() {
         return book.at(nanos.getAsLong());
     }
 
-    /** What each node said of itself when it answered last. */
+    /** Returns the state that each node reported in its last answer to a probe. */
     public synchronized Map<String, LastAnswer> lastAnswers() {
         long now = nanos.getAsLong();
         Map<String, LastAnswer> last = new HashMap<>();
@@ -116,13 +121,16 @@ public final class EvidenceFeed {
         return last;
     }
 
-    /** Something else is news: whoever waits looks again. */
+    /** Wakes the threads that wait in {@link #await}, so that they check again. */
     public synchronized void wake() {
         news++;
         notifyAll();
     }
 
-    /** Waits for news, or until the bound is over; what there was to know when it returned. */
+    /**
+     * Waits until the update counter differs from {@code known} or the timeout expires, and returns
+     * the counter.
+     */
     public synchronized long await(long known, Duration bound) throws InterruptedException {
         long deadline = System.nanoTime() + bound.toNanos();
         while (news == known) {

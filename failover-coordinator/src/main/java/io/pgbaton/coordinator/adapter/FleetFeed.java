@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The fleet's ledger, kept up to date: a failover must not wait for a read. What it tells may be
- * some milliseconds old; whoever writes on it finds out, since the revision is another then.
- * Thread-safe.
+ * A continuously updated cache of the fleet ledger (the clusters that recently failed over), so
+ * that a failover does not wait for a read from etcd. The cached value may be a few milliseconds
+ * old; a write based on an outdated value fails, because the revision has changed. Thread-safe.
  */
 public final class FleetFeed implements AutoCloseable {
 
@@ -26,15 +26,15 @@ public final class FleetFeed implements AutoCloseable {
         this.replica = new Replica(store, Key.fleet().path(), news -> {});
     }
 
-    /** Begins to follow; returns at once, also when the store is away. */
+    /** Starts watching etcd. Returns immediately, even if etcd is unreachable. */
     public void start() {
         replica.follow(LIST_EVERY);
     }
 
     /**
-     * What stands there; read while it is not known whether that is the newest.
+     * Returns the fleet ledger from the cache, or from etcd if the cache may be out of date.
      *
-     * @throws StoreUnavailable when it must be read and cannot be
+     * @throws StoreUnavailable if etcd has to be read and is unavailable
      */
     public Optional<Versioned<FleetLedger>> now() {
         return replica.current()
@@ -42,7 +42,7 @@ public final class FleetFeed implements AutoCloseable {
                 : store.get(Key.fleet());
     }
 
-    /** The store has lost data. */
+    /** Reloads the cache after etcd has lost data. */
     public void lost() {
         replica.refresh();
     }

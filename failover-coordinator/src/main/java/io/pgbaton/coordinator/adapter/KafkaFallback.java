@@ -8,15 +8,18 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has observations read from Kafka for as long as a vantage cannot be asked itself: a firewall may
- * let nobody to the monitors.
+ * Reads observations from Kafka for as long as a vantage cannot be polled directly, for example
+ * because a firewall blocks connections to the monitors.
  */
 public final class KafkaFallback implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(KafkaFallback.class);
     private static final Duration EVERY = Duration.ofSeconds(1);
 
-    /** So often in a row it has to be needed, and to be of no use, before anything changes. */
+    /**
+     * The number of consecutive checks that must agree before the Kafka consumer is started or
+     * stopped.
+     */
     static final int PATIENCE = 3;
 
     private final BooleanSupplier needed;
@@ -26,9 +29,9 @@ public final class KafkaFallback implements AutoCloseable {
     private int changes;
 
     /**
-     * Begins to look whether it is needed.
+     * Starts checking periodically whether the fallback is needed.
      *
-     * @param opener begins to read; what it gives ends that
+     * @param opener starts the Kafka consumer; closing its result stops the consumer
      */
     public static KafkaFallback start(BooleanSupplier needed, Supplier<AutoCloseable> opener) {
         KafkaFallback fallback = new KafkaFallback(needed, opener);
@@ -50,7 +53,7 @@ public final class KafkaFallback implements AutoCloseable {
         end();
     }
 
-    /** Once a second. */
+    /** Starts or stops the Kafka consumer as needed. Called once a second. */
     void look() {
         boolean wanted = needed.getAsBoolean();
         changes = wanted == (open != null) ? 0 : changes + 1;

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Gives a decider's events to Kafka, and knows whether Kafka is gone. It asks by itself, since a
- * healthy cluster has nothing to publish for days.
+ * Publishes a decider's events to Kafka, and detects Kafka outages. The sink checks Kafka
+ * periodically, because a healthy cluster may publish nothing for days.
  */
 public final class KafkaSink implements EventSink, AutoCloseable {
 
@@ -30,13 +30,13 @@ public final class KafkaSink implements EventSink, AutoCloseable {
     private volatile Optional<String> trouble = Optional.empty();
 
     /**
-     * Begins to ask.
+     * Creates the sink and starts the periodic check of Kafka.
      *
-     * @param named whether the settings say where Kafka is; if not, it is missed only once it was
-     *     there
-     * @param wanted whether anybody has to know
-     * @param topics checks the topics, and creates or configures them if need be; may take some
-     *     seconds
+     * @param named whether Kafka's address is configured explicitly; if not, an outage is reported
+     *     only after Kafka has been reachable once
+     * @param wanted whether the check is currently needed
+     * @param topics checks the topics, and creates or configures them if necessary; may take
+     *     several seconds
      */
     public KafkaSink(
             EventPublisher publisher,
@@ -65,7 +65,10 @@ public final class KafkaSink implements EventSink, AutoCloseable {
         trouble = expected ? troubleOf(state) : Optional.empty();
     }
 
-    /** A client's own error may quote its login settings, so it goes to the log only. */
+    /**
+     * Returns the alert text for Kafka's state, or empty if Kafka is healthy. The Kafka client's
+     * own error may quote its login settings, so that error goes only to the log.
+     */
     static Optional<String> troubleOf(Topics.State state) {
         return switch (state) {
             case Topics.State.Unreachable _ ->

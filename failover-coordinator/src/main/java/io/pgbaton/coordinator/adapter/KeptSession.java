@@ -9,10 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session that was opened ahead of need. It may be over without anybody having been told: ended
- * by another control session, or by a host that was cut off the network and restarted there. Its
- * first statement, which is a look (I11: no change is ever repeated), finds that out; then one more
- * connection is made, and asked the same.
+ * A session that was opened in advance. The connection may have died unnoticed: another control
+ * session may have terminated it, or the host may have restarted during a network outage. If the
+ * first statement finds the connection broken, the session reconnects once and repeats that
+ * statement. The first statement must therefore be read-only (I11: a change is never repeated).
  */
 final class KeptSession implements Session {
 
@@ -21,7 +21,7 @@ final class KeptSession implements Session {
     private volatile boolean over;
     private boolean asked;
 
-    /** Opens another connection to where the kept one went. */
+    /** Opens a new connection to the same node as the original session. */
     @FunctionalInterface
     interface Dial {
         Session again() throws NodeException;

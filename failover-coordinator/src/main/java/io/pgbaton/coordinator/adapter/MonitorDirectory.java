@@ -16,8 +16,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the monitors can be asked, as they registered in the store; read again after 2 s. While the
- * store does not answer it is as it was. Tells of those that refuse to be asked. Thread-safe.
+ * The addresses that the health-monitors have registered in etcd, cached for 2 s. While etcd is
+ * unavailable, the last known addresses remain in use. Also logs the monitors that reject requests.
+ * Thread-safe.
  */
 public final class MonitorDirectory {
 
@@ -27,7 +28,10 @@ public final class MonitorDirectory {
 
     private final Store store;
 
-    /** By address, what was said of it: it is asked several times a second. */
+    /**
+     * The last error logged for each address. Avoids repeating it, as each monitor is polled
+     * several times a second.
+     */
     private final Map<String, String> told = new ConcurrentHashMap<>();
 
     private List<Monitor> monitors = List.of();
@@ -35,9 +39,9 @@ public final class MonitorDirectory {
     private long resolvedAt = System.nanoTime() - RESOLVE_INTERVAL.toNanos();
 
     /**
-     * One monitor.
+     * A registered health-monitor.
      *
-     * @param address {@code host:port}, with {@code https://} before it where it speaks that
+     * @param address {@code host:port}, prefixed with {@code https://} if the monitor uses TLS
      */
     record Monitor(String vantage, String address) {}
 
@@ -45,7 +49,7 @@ public final class MonitorDirectory {
         this.store = store;
     }
 
-    /** All that are registered. */
+    /** Returns all registered monitors. */
     synchronized List<Monitor> monitors() {
         if (System.nanoTime() - readAt > VALID_FOR.toNanos()) {
             try {
@@ -68,8 +72,8 @@ public final class MonitorDirectory {
     }
 
     /**
-     * Resolves the monitors' host names in advance, at most every 5 s. A replica that becomes the
-     * decider during a DNS outage needs them.
+     * Resolves the monitors' host names in advance, at most every 5 s. A coordinator that becomes
+     * the decider during a DNS outage needs them.
      */
     synchronized void resolveHosts() {
         if (System.nanoTime() - resolvedAt < RESOLVE_INTERVAL.toNanos()) {
@@ -88,10 +92,11 @@ public final class MonitorDirectory {
     }
 
     /**
-     * Logs why a monitor cannot be asked: once, until it answers or something else is wrong. That
-     * nobody answers is told elsewhere.
+     * Logs why a monitor rejected a request. The message is logged again only if the reason changes
+     * or the monitor has answered in between. A monitor that does not respond at all is reported
+     * elsewhere.
      *
-     * @param failure what became of a question; null: it was answered
+     * @param failure the request's error, or null if the request succeeded
      */
     void tell(Monitor monitor, @Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;

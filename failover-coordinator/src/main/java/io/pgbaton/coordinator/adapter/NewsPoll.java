@@ -13,24 +13,27 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who decides hears what is news at once: each monitor has a question open that it answers when
- * something is ({@code GET /observations?after=}).
+ * Long-polls each health-monitor ({@code GET /observations?after=}), so that the decider learns of
+ * a change immediately. The monitor responds as soon as it has something new to report.
  */
 public final class NewsPoll implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(NewsPoll.class);
     private static final Duration EVERY = Duration.ofMillis(250);
 
-    /** Longer than a monitor keeps a question open. */
+    /** The request timeout, which is longer than a monitor keeps a long poll open. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /** Between two questions: news that comes in a heap is told together. */
+    /** The pause between two requests, so that a burst of changes arrives in one response. */
     private static final Duration BREATH = Duration.ofMillis(5);
 
-    /** Until a monitor that does not count, or whose answer could not be taken, is tried again. */
+    /**
+     * The retry delay for a monitor that reports no update counter, or whose response could not be
+     * processed.
+     */
     private static final Duration LATER = Duration.ofSeconds(10);
 
-    /** No monitor has counted so much: it answers at once. */
+    /** A counter value that no monitor has, so that the monitor responds immediately. */
     private static final long NOTHING_KNOWN = -1;
 
     private final MonitorDirectory directory;
@@ -43,11 +46,11 @@ public final class NewsPoll implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Begins.
+     * Starts polling the monitors.
      *
-     * @param client stays open
-     * @param wanted whether this replica decides anything
-     * @param sink takes each answer
+     * @param client the HTTP client, which this object does not close
+     * @param wanted whether the decider currently needs the updates
+     * @param sink receives each response
      */
     public NewsPoll(
             MonitorDirectory directory,
@@ -58,9 +61,9 @@ public final class NewsPoll implements AutoCloseable {
     }
 
     /**
-     * Begins, and waits so long for each answer.
+     * Starts polling the monitors with a custom timeout.
      *
-     * @param timeout a question without an answer is taken for a failure after it
+     * @param timeout the time after which an unanswered request counts as failed
      */
     NewsPoll(
             MonitorDirectory directory,
@@ -95,7 +98,10 @@ public final class NewsPoll implements AutoCloseable {
                 .whenComplete((answer, failure) -> heard(monitor, askedNanos, answer, failure));
     }
 
-    /** A question that was open may be long ago: the clock in the answer proves little. */
+    /**
+     * Processes a response and schedules the next request. The monitor's clock in the response is
+     * ignored: the request may have been sent long before, so the reading is too imprecise.
+     */
     private void heard(
             Monitor monitor,
             long askedNanos,

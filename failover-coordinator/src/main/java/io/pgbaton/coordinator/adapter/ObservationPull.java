@@ -16,9 +16,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks each vantage of which nothing fresh is known, at the addresses that its monitors registered
- * in the store ({@code GET /observations}). The answer has the monitor's clock besides, which
- * proves how old an observation is.
+ * Polls each vantage that has no fresh observations ({@code GET /observations}), at the addresses
+ * that its monitors registered in etcd. The response includes the monitor's clock, which
+ * establishes the age of each observation.
  */
 public final class ObservationPull implements AutoCloseable {
 
@@ -35,14 +35,14 @@ public final class ObservationPull implements AutoCloseable {
     private final Map<String, Long> notBefore = new ConcurrentHashMap<>();
     private final Thread thread;
 
-    /** Takes what a monitor answered. */
+    /** Receives the monitors' responses. */
     @FunctionalInterface
     public interface Sink {
         /**
-         * One answer.
+         * Processes one response of a monitor.
          *
-         * @param clock what the monitor's wall clock showed then; null where it did not say
-         * @param askedNanos {@link System#nanoTime} before it was asked
+         * @param clock the monitor's wall clock at the time of the response, or null if unknown
+         * @param askedNanos {@link System#nanoTime} before the request was sent
          */
         void answered(
                 String vantage,
@@ -53,12 +53,12 @@ public final class ObservationPull implements AutoCloseable {
     }
 
     /**
-     * Begins to look after the vantages.
+     * Starts polling the vantages.
      *
-     * @param client stays open
-     * @param deciding whether this replica decides anything
-     * @param wanted whether a vantage should be asked now
-     * @param sink takes each answer
+     * @param client the HTTP client, which this object does not close
+     * @param deciding whether this coordinator is the decider of any cluster
+     * @param wanted whether a vantage should be polled now
+     * @param sink receives each response
      */
     public ObservationPull(
             MonitorDirectory directory,
@@ -88,7 +88,9 @@ public final class ObservationPull implements AutoCloseable {
         }
     }
 
-    /** Asks one monitor, unless it owes an answer still or just failed: nothing waits for it. */
+    /**
+     * Polls one monitor asynchronously, unless a request to it is outstanding or has just failed.
+     */
     private void ask(Monitor monitor) {
         long asked = System.nanoTime();
         Long after = notBefore.get(monitor.address());

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the monitors see of one cluster's pools. Thread-safe. */
+/** Holds the health-monitors' latest observations of one cluster's pools. Thread-safe. */
 public final class PoolFeed {
 
-    /** Pools are looked at once a second. */
+    /** How long an observation of a pool is valid. The monitors check each pool once a second. */
     private static final Duration FRESH = Duration.ofSeconds(5);
 
     private final Map<String, Map<String, Arrival>> byPool = new HashMap<>();
@@ -23,7 +23,7 @@ public final class PoolFeed {
 
     private record Arrival(PoolObserved seen, long nanos) {}
 
-    /** Takes an observation that arrived now. */
+    /** Adds an observation that has just arrived. */
     public synchronized void add(PoolObserved seen) {
         byPool.computeIfAbsent(seen.pool(), pool -> new HashMap<>())
                 .put(seen.vantage(), new Arrival(seen, System.nanoTime()));
@@ -49,7 +49,7 @@ public final class PoolFeed {
                 .toList();
     }
 
-    /** The pools that any vantage has told of lately. */
+    /** Returns the reachability of each pool that any vantage has reported on recently. */
     public synchronized Map<String, PoolReachability> now() {
         Map<String, PoolReachability> sights = new TreeMap<>();
         long oldest = System.nanoTime() - FRESH.toNanos();
@@ -91,7 +91,7 @@ public final class PoolFeed {
         if (!one.reachable() || !other.reachable()) {
             return one.reachable() ? one : other;
         }
-        // Each goes the same way from the pool on, so one that is refused is enough.
+        // All vantages share the path from the pool to the server, so one failed login is enough.
         return one.shut() == null ? other : one;
     }
 }

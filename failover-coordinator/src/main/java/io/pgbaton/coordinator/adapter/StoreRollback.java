@@ -15,14 +15,15 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Marks what the store has of a cluster as too old, where this process has seen newer data there:
- * the nodes' promises tell of a later epoch, but nobody else of a rule that has grown since.
+ * Marks a cluster's data in etcd as outdated if this process has seen newer data there. The nodes'
+ * promises reveal a later epoch, but only a coordinator can know that the quorum rule has grown
+ * within the same epoch.
  */
 public final class StoreRollback {
 
     private static final Logger LOG = Logger.getLogger(StoreRollback.class);
 
-    /** The alert while the store has nothing of a cluster that it once had. */
+    /** The name of the alert that fires while etcd has no data for a cluster that it had before. */
     public static final String LOST = "etcd-lost";
 
     private final Store store;
@@ -36,9 +37,10 @@ public final class StoreRollback {
     }
 
     /**
-     * The store has lost data.
+     * Handles data loss in etcd for one cluster: writes the key {@code put-back} if etcd has an
+     * older copy, or raises an alert if the topology is missing.
      *
-     * @param before what it had of a cluster
+     * @param before the cluster's data before the loss
      */
     public void mark(ClusterView before) {
         Versioned<Topology> known = before.topology();
@@ -59,7 +61,10 @@ public final class StoreRollback {
         LOG.warnf("etcd has an older copy cluster=%s marked=%s", before.name(), first);
     }
 
-    /** In the store, although it has no cluster of this name: whoever looks there reads it. */
+    /**
+     * Writes the alert directly to etcd. Readers of the alerts find it there, although etcd no
+     * longer has the cluster.
+     */
     private void tellLost(String cluster, Topology known) {
         StandingAlert alert =
                 new StandingAlert(

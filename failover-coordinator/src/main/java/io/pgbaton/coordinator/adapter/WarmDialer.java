@@ -13,13 +13,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one connection of each kind open to each node ahead of need, since logging in costs more
- * than most steps of a recovery: control sessions (not yet locked; the lock is taken when one is
- * used) and looks over the replication protocol. Looks that must be <em>fresh</em> are always
- * dialled anew. The first statement on what this gives is asked once more where the kept connection
- * is found to be over: it has to be a look.
+ * Keeps one connection of each kind open to each node in advance, because logging in takes longer
+ * than most steps of a recovery. The kinds are control sessions (the lock is taken only when one is
+ * used) and read-only sessions over the replication protocol. Checks that need a <em>fresh</em>
+ * connection always get a new one. If a kept connection turns out to be broken, its first statement
+ * is repeated on a new connection, so that statement must be read-only.
  *
- * <p>For one term: a successor ends what is left of it (I11).
+ * <p>An instance serves one term. A successor terminates any control sessions that it leaves behind
+ * (I11).
  */
 public final class WarmDialer implements NodeDialer, AutoCloseable {
 
@@ -36,7 +37,7 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
         this.dialer = dialer;
     }
 
-    /** Opens, where none is kept yet; never blocks, never fails. */
+    /** Opens a connection in the background unless one is already kept. Never blocks or fails. */
     public void warm(NodeAddress address, Login login) {
         Kept kept = new Kept(address, login);
         Session known = idle.get(kept);
@@ -57,7 +58,7 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
                 drop(kept);
             }
         } catch (NodeException e) {
-            // It is dialled when it is needed; then the failure says something.
+            // Ignored: the connection is retried when it is needed, and a failure is reported then.
         } finally {
             opening.remove(kept);
         }
@@ -78,7 +79,7 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
         dialer.ping(address, login, timeout);
     }
 
-    /** Whether one is kept ready. */
+    /** Returns whether an idle connection is kept for this address and login. */
     boolean keeps(NodeAddress address, Login login) {
         return idle.containsKey(new Kept(address, login));
     }

@@ -1,4 +1,4 @@
-/** What connects the decider to Kafka, to the monitors and to the store. */
+/** Adapters that connect the decider to Kafka, the health-monitors and etcd. */
 @NullMarked
 package io.pgbaton.coordinator.adapter;
 

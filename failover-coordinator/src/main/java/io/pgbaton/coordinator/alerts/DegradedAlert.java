@@ -4,7 +4,10 @@ import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 
-/** Told while the rule in force asks for fewer acknowledgements than the cluster file. */
+/**
+ * Raises the alert {@code degraded} while the current quorum rule requires fewer acknowledgements
+ * than the cluster file specifies.
+ */
 public final class DegradedAlert {
 
     private final int asked;
@@ -15,7 +18,7 @@ public final class DegradedAlert {
         this.alert = Alert.ofCluster(context, "degraded");
     }
 
-    /** With each look at the rule in force. */
+    /** Raises or clears the alert. Call this method at every check of the current quorum rule. */
     public void look(DurabilityRule rule) {
         if (rule.n() >= asked) {
             alert.clear();

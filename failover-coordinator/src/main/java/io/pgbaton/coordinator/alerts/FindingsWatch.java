@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/** Calls a person where a cluster is not as it was declared, whatever the cause. */
+/** Raises alerts when a cluster's state differs from its cluster file, whatever the cause. */
 final class FindingsWatch {
 
     private final RecoveryContext context;
@@ -45,16 +45,20 @@ final class FindingsWatch {
                 .toList();
     }
 
-    /** Which parts of pgbaton itself are there, while the primary is healthy. */
+    /**
+     * Returns the state of pgbaton's own components. Call this method only while the primary is
+     * healthy.
+     */
     Parts parts(Topology topology) {
         return parts.now(topology, false);
     }
 
     /**
-     * Looks at a cluster in which no recovery is under way, unless it has done so a moment ago.
+     * Checks a cluster that has no recovery in progress, unless the last check was very recent.
      *
      * @param following the standbys that stream from the primary
-     * @param toldElsewhere nodes that another alert asks a person to bring back
+     * @param toldElsewhere the nodes that need no alert from this check, usually because another
+     *     alert covers them
      */
     void look(
             Topology topology,

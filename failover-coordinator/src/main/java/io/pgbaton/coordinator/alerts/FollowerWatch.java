@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Calls a person where the monitors, pools or etcd of a site that follows are not as they were
- * declared.
+ * Raises alerts about the health-monitors, pools and etcd of a standby site when their state
+ * differs from the cluster file.
  */
 public final class FollowerWatch {
     private final DeciderContext decider;
@@ -33,20 +33,20 @@ public final class FollowerWatch {
         this.obsolete = new ObsoleteAlerts(decider.store(), context);
     }
 
-    /** Whether this ends an alert of that name once it is over. */
+    /** Returns whether this class resolves the named alert once its cause is gone. */
     public static boolean looksAfter(String alert) {
         return alert.equals(PoolsBehind.ALERT)
                 || Arrays.stream(Finding.Kind.values())
                         .anyMatch(kind -> kind.label().equals(alert));
     }
 
-    /** What is so now. */
+    /** Returns the current findings about this site's components. */
     public List<Finding> found(Topology followed) {
         return Findings.ofParts(
                 context.spec(), followed, decider.evidence().now(), parts.now(followed, false));
     }
 
-    /** Tells what lasts, unless it has looked a moment ago. */
+    /** Raises alerts for the findings that persist, unless the last check was very recent. */
     public void look(Topology followed) {
         if (lasting.due()) {
             obsolete.clear(followed);

@@ -9,8 +9,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Told while the monitor's role may not read who streams from whom: should the primary die, nobody
- * could say that its voters are cut off, and it would not be convicted.
+ * Raises the alert {@code grants-missing} while the monitor role lacks the privilege to read the
+ * replication status. If the primary died, no monitor could confirm that its voters are
+ * disconnected, so no failover would start.
  */
 public final class GrantsAlert {
 
@@ -22,7 +23,10 @@ public final class GrantsAlert {
         this.alert = Alert.ofCluster(context, "grants-missing");
     }
 
-    /** With each look at a cluster whose primary serves. */
+    /**
+     * Raises or clears the alert. Call this method at every check of a cluster whose primary is
+     * serving clients.
+     */
     public void look(Evidence evidence) {
         SortedSet<String> unread = new TreeSet<>();
         for (ClusterSpec.Node node : context.spec().nodes()) {

@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes alerts of findings that last, and ends each when it is found no more. An alert that a
- * predecessor opened is kept. Used by one thread.
+ * Raises an alert for each finding that persists, and resolves it when the finding is gone. Alerts
+ * that a previous decider raised are kept. Not thread-safe.
  *
  * <p>Only the time in which a finding was observed counts. Nothing is checked during a failover or
  * a restore, so a finding from just before one and a finding from just after it do not add up to an
@@ -45,11 +45,11 @@ final class LastingFindings {
     private record Subject(Finding.Kind kind, String name) {}
 
     /**
-     * An unbroken time in which something was found.
+     * An uninterrupted period in which a finding was present.
      *
-     * @param since when it was found first, in observed time
-     * @param last when it was found last
-     * @param told whether its alert stands
+     * @param since when the finding first appeared, in observed time
+     * @param last when the finding was last present
+     * @param told whether its alert is firing
      */
     private record Spell(long since, long last, boolean told) {}
 
@@ -62,13 +62,13 @@ final class LastingFindings {
         this.nanos = nanos;
     }
 
-    /** Whether the last look was long enough ago. */
+    /** Returns whether the next check is due. */
     boolean due() {
         return lookedAt == null || nanos.getAsLong() - lookedAt >= AGAIN.toNanos();
     }
 
     /**
-     * Takes all that is found now.
+     * Raises and resolves alerts, given the complete list of current findings.
      *
      * @param current the sealed epoch; in a new one, findings without an alert are timed from zero
      */
@@ -112,7 +112,7 @@ final class LastingFindings {
         return new Alert(context, subject.name(), subject.kind().label(), Alert.PAGE);
     }
 
-    /** Whether the store said which alerts stand. */
+    /** Loads the firing alerts from etcd, and returns whether that succeeded. */
     private boolean inherit(long now) {
         String prefix = Key.alertsPrefix(context.spec().name());
         try {

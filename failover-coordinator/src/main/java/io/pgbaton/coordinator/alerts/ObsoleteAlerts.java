@@ -14,15 +14,15 @@ import java.util.List;
 import org.jboss.logging.Logger;
 
 /**
- * Resolves the alerts that the check which raised them will never resolve, because it no longer
- * applies: the node or the backup section was removed from the cluster file, or the node has become
- * the primary. One instance serves one version of the cluster file. Used by one thread.
+ * Resolves the alerts whose own check no longer applies and would never resolve them: the node or
+ * the backup section was removed from the cluster file, or the node has become the primary. One
+ * instance serves one version of the cluster file. Not thread-safe.
  */
 final class ObsoleteAlerts {
 
     private static final Logger LOG = Logger.getLogger(ObsoleteAlerts.class);
 
-    /** Their checks resolve these alerts when the node is seen running as a standby. */
+    /** The alerts that are normally resolved when the node is seen running as a standby. */
     private static final List<String> OF_STANDBYS = List.of("stray-primary", "restart-needed");
 
     private static final List<String> OF_ANY_NODE =
@@ -37,9 +37,12 @@ final class ObsoleteAlerts {
         this.context = context;
     }
 
-    /** To be called while an epoch is sealed and no recovery or restore is in progress. */
+    /**
+     * Resolves the obsolete alerts. Call this method only while an epoch is sealed and no recovery
+     * or restore is in progress.
+     */
     void clear(Topology topology) {
-        // The store knows the cluster again.
+        // etcd has the cluster's data again.
         Alert.ofCluster(context, StoreRollback.LOST).clear();
         OF_STANDBYS.forEach(name -> Alert.ofNode(context, topology.primary(), name).clear());
         if (!compared) {

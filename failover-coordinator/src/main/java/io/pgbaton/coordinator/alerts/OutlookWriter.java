@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps in the store what would come of it if one part more were lost, so that people can read it
- * while all is well.
+ * Stores the outlook in etcd: what would happen if one more component failed. Operators can read it
+ * while the cluster is healthy.
  */
 final class OutlookWriter {
 
@@ -42,10 +42,10 @@ final class OutlookWriter {
     }
 
     /**
-     * Looks ahead while the primary is healthy, unless it has done so a moment ago.
+     * Recomputes the outlook while the primary is healthy, unless the last update was very recent.
      *
-     * @param following the standbys whose loss is looked at
-     * @param successions who would follow the primary by this evidence
+     * @param following the standbys whose failure is evaluated
+     * @param successions returns the nodes that could replace the primary, given some evidence
      */
     void healthy(
             Topology topology,

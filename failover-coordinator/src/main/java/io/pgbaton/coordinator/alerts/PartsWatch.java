@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
- * Which parts of pgbaton itself are there, as they registered and as they answer. The store is read
- * on a thread of its own, so that judging never waits for it.
+ * Tracks which of pgbaton's own components are running, from their registrations in etcd and their
+ * responses. Reads etcd on a separate thread, so that failure detection never waits for it.
  */
 final class PartsWatch {
 
@@ -79,8 +79,9 @@ final class PartsWatch {
     }
 
     /**
-     * Of a member that is full only what was told before stands: the store takes no new alert, and
-     * the gateway tells it (StoreTrouble).
+     * Records which etcd members are nearly full, and which are learners. A completely full member
+     * is listed only if it was listed before: etcd then accepts no new alert, and the gateway
+     * reports the problem instead (StoreTrouble).
      */
     private void condition(List<StoreMember> members) {
         Set<String> before = filling;
@@ -132,9 +133,9 @@ final class PartsWatch {
     }
 
     /**
-     * The paused databases that pgbaton itself has no reason to pause. It pauses a pool until the
-     * pool routes to the current primary, and while that primary is suspected; an operator must not
-     * resume those.
+     * Returns the paused databases that pgbaton itself has no reason to pause. pgbaton pauses a
+     * pool until the pool routes to the current primary, and while that primary is suspected; an
+     * operator must not resume those.
      */
     private List<String> pausedByOthers(
             String pool, List<String> paused, Topology topology, boolean suspected) {
@@ -145,7 +146,10 @@ final class PartsWatch {
         return suspected ? paused.stream().filter(known.byHand()::contains).toList() : paused;
     }
 
-    /** A configurator of an earlier release does not register, and is not missed. */
+    /**
+     * Returns the pools that once had a pool-configurator and have no running one. A configurator
+     * of an earlier release does not register, so it is never reported as missing.
+     */
     private Set<String> unled(Store store) {
         List<Configurator> known = configurators(store, Key.configuratorsKnownPrefix());
         List<Configurator> live = configurators(store, Key.configuratorsPrefix());
@@ -163,7 +167,7 @@ final class PartsWatch {
     }
 
     /**
-     * As it is known now; never waits.
+     * Returns the last known state of the components. Never blocks.
      *
      * @param suspected whether the primary is suspected, so that the pools are asked to pause
      */

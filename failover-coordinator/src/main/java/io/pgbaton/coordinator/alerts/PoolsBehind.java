@@ -16,9 +16,10 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a person while a pool was not brought to the primary that was sealed: its clients wait, or
- * reach the old one. The pool-configurators cannot say so themselves: none may run, and where one
- * fails another may succeed. Used by one thread at a time.
+ * Raises the alert {@code pool-not-following} while a pool does not route to the sealed primary, so
+ * that its clients wait or reach the old primary. The pool-configurators cannot report this
+ * themselves: none may be running, and if one fails, another may succeed. Used by one thread at a
+ * time.
  */
 public final class PoolsBehind {
 
@@ -26,7 +27,9 @@ public final class PoolsBehind {
 
     private static final Logger LOG = Logger.getLogger(PoolsBehind.class);
 
-    /** A pool that restarts is led again by then. */
+    /**
+     * The delay before the alert fires, long enough for a restarted pool to be configured again.
+     */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private static final Duration AGAIN = Duration.ofSeconds(5);
@@ -44,7 +47,7 @@ public final class PoolsBehind {
         this.since = new Since(nanos);
     }
 
-    /** Looks, unless it has done so a moment ago. */
+    /** Checks every pool's routing, unless the last check was very recent. */
     public void look(Topology topology) {
         if (!since.due(this, AGAIN)) {
             return;
@@ -81,7 +84,10 @@ public final class PoolsBehind {
                         .formatted(pool, applied.target(), topology.primary(), applied.by());
     }
 
-    /** Nobody looks after a pool that is in the cluster file no more. */
+    /**
+     * Clears the alerts of pools that were removed from the cluster file, because no check would
+     * resolve them.
+     */
     private void clearRemoved() {
         String prefix = Key.alertsPrefix(context.spec().name()) + ALERT + "/";
         var declared =

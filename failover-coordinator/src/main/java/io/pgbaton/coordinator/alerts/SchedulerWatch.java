@@ -9,12 +9,15 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Calls a person while nobody takes the backups that the cluster file declares: a backup-scheduler
- * that does not run cannot say so. One look at a time.
+ * Raises the alert {@code no-backup-scheduler} while the cluster file declares backups and no
+ * backup-scheduler is active. A scheduler that is not running cannot report that itself. Checks
+ * must not run concurrently.
  */
 public final class SchedulerWatch {
 
-    /** Schedulers restart in an upgrade. */
+    /**
+     * The delay before the alert fires, which allows for the schedulers' restart during an upgrade.
+     */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final Store store;
@@ -33,9 +36,10 @@ public final class SchedulerWatch {
     }
 
     /**
-     * Looks whether one is elected. What a predecessor has told stands until one is.
+     * Checks whether a backup-scheduler is elected. An alert that a previous decider raised keeps
+     * firing until one is.
      *
-     * @throws io.pgbaton.cluster.store.StoreUnavailable where nobody can say
+     * @throws io.pgbaton.cluster.store.StoreUnavailable if etcd cannot be read
      */
     public void look() {
         boolean missing = missing();

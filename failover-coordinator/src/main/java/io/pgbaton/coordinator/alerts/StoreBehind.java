@@ -20,13 +20,13 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * The store has lost what the nodes have on record, or has it only up to an older epoch: nothing is
- * decided by it. A person is called, and with that person's consent the cluster goes on by the
- * nodes' records (docs/failover.md, "Etcd lost").
+ * Handles the case that etcd is behind the nodes: it has lost the cluster's data, or has it only up
+ * to an older epoch. No decision is then based on etcd. An alert is raised, and once an operator
+ * consents, the cluster continues from the nodes' own records (docs/failover.md, "Etcd lost").
  */
 public final class StoreBehind {
 
-    /** Each try is one epoch more. */
+    /** The interval between attempts to continue. Each attempt uses up one epoch number. */
     private static final Duration AGAIN = Duration.ofSeconds(2);
 
     private final RecoveryContext context;
@@ -47,15 +47,15 @@ public final class StoreBehind {
         this.since = new Since(nanos);
     }
 
-    /** Whether nothing may be decided by what the store has. */
+    /** Returns whether etcd's data is outdated, so that no decision may be based on it. */
     public boolean stands(Evidence evidence) {
         return !against(evidence).isEmpty();
     }
 
     /**
-     * Tells it, and goes on by the nodes' records where somebody consents.
+     * Reports the refusal or, if an operator has consented, continues from the nodes' records.
      *
-     * @return how that ended; empty where it was not tried
+     * @return the outcome of the attempt to continue, or empty if none was made
      */
     public Optional<Outcome> serve(Evidence evidence) {
         Map<String, String> against = against(evidence);
@@ -77,7 +77,7 @@ public final class StoreBehind {
         return Optional.empty();
     }
 
-    /** What a person reads, with the command that ends it. */
+    /** Returns the message for operators, including the command that ends the refusal. */
     public String reason() {
         return Veto.ETCD_BEHIND.text()
                 + "; to go on by the nodes' records: pgbaton apply -f FILE --recover "
@@ -85,8 +85,9 @@ public final class StoreBehind {
     }
 
     /**
-     * An adoption has the nodes promise themselves to epoch 1 before the store has any. One that
-     * did not come to its end is no loss: it is done again.
+     * Returns the highest promise that etcd's data can account for. An adoption writes promises to
+     * epoch 1 before etcd has any epoch. An unfinished adoption is simply repeated, so such
+     * promises do not indicate data loss.
      */
     private Promise newest() {
         Promise newest = book.newest();

@@ -15,11 +15,12 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the suspicion that makes pools pause: once for each vantage's run of refusals, and takes
- * it away when nobody refuses any more. The configurators bound the pause; here nothing is timed.
+ * Writes the suspicion key, which makes the pools pause. The key is written once for each vantage's
+ * series of refused connections, and deleted when no vantage is refused any more. The
+ * pool-configurators limit the length of the pause; this class has no timer.
  *
- * <p>It is written beside the decider's own thread, one after the other, with a book of its own: a
- * suspicion decides nothing, and the judging that comes after it does not wait for etcd.
+ * <p>The writes run in order on a background thread, with a separate {@link JournalBook}. No
+ * decision depends on a suspicion, so failure detection does not wait for etcd.
  */
 final class SuspicionWriter implements AutoCloseable {
 
@@ -33,14 +34,14 @@ final class SuspicionWriter implements AutoCloseable {
     private Map<String, Instant> known = Map.of();
     private boolean asked;
 
-    /** Whether what was asked for last is not known to be in the store; any thread. */
+    /** Whether the last requested write may have failed. Accessed from any thread. */
     private volatile boolean failed;
 
-    /** Whether the book has what is in the store; used beside. */
+    /** Whether the book is in sync with etcd. Accessed only from the background thread. */
     private boolean loaded;
 
     /**
-     * @param book used here only, and by nobody else
+     * @param book a book for the exclusive use of this writer
      */
     SuspicionWriter(RecoveryContext context, JournalBook book, Lease lease) {
         this.context = context;
@@ -49,7 +50,10 @@ final class SuspicionWriter implements AutoCloseable {
         write(() -> {});
     }
 
-    /** Brings the suspicion in line with who refuses now. Returns at once. */
+    /**
+     * Updates the suspicion to match the vantages whose connections are currently refused. Does not
+     * block.
+     */
     void update(Topology topology, Map<String, Instant> refusing) {
         boolean newRun = !known.entrySet().containsAll(refusing.entrySet());
         if (newRun || (failed && !refusing.isEmpty())) {
@@ -68,7 +72,7 @@ final class SuspicionWriter implements AutoCloseable {
         }
     }
 
-    /** Nothing is suspected (any more): after a seal, or when it answers again. Returns at once. */
+    /** Deletes the suspicion, after a seal or when the primary responds again. Does not block. */
     void clear() {
         if (asked || failed) {
             failed = false;
@@ -91,8 +95,9 @@ final class SuspicionWriter implements AutoCloseable {
                         }
                         work.run();
                     } catch (StoreUnavailable | StepGuard.LeadershipLost e) {
-                        // Tried again in the next round. Leased: what stands there goes with the
-                        // term, at the latest. It may have been written: read before that.
+                        // Retried in the next round. The key is bound to the lease, so it
+                        // disappears with the term at the latest. The write may have been applied,
+                        // so reload before retrying.
                         loaded = false;
                         failed = true;
                         LOG.infof("suspicion not written cause=%s", e.getMessage());
@@ -100,7 +105,7 @@ final class SuspicionWriter implements AutoCloseable {
                 });
     }
 
-    /** What was asked for is still tried; the lease bounds it. */
+    /** Stops accepting writes. Queued writes are still attempted while the lease lasts. */
     @Override
     public void close() {
         beside.shutdown();

@@ -18,13 +18,13 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * A primary that is proven dead, and not convicted, because voters went with it and cannot say that
- * they are cut off: tells why nobody is promoted, node by node (docs/decisions/0034). The same of
- * one that is missed, and whose voters are there and may not be read. It only tells; nothing begins
- * without a conviction.
+ * Reports, node by node, why no standby is promoted although the primary is proven dead: voters
+ * failed together with it, and cannot confirm that they are disconnected (docs/decisions/0034).
+ * Also reports an unreachable primary whose voters are up but whose replication status the monitor
+ * role may not read. This class only reports; no failover starts without a conviction.
  *
- * <p>What passes within a second is not told: in every failover there is a moment in which the
- * vantages know already and the voters do not.
+ * <p>A condition that lasts less than a second is not reported, because in every failover the
+ * vantages notice the failure a moment before the voters do.
  */
 public final class UnconfirmedDeath {
 
@@ -46,7 +46,10 @@ public final class UnconfirmedDeath {
         this.since = new Since(nanos);
     }
 
-    /** Looks at a judgement that convicts nobody; tells a refusal once it has lasted. */
+    /**
+     * Examines a judgement that does not convict the primary, and reports a refusal once the
+     * condition has persisted.
+     */
     public void tell(Topology topology, Judgement judgement, Evidence evidence) {
         boolean unconfirmed = judgement.proven() || !judgement.unread().isEmpty();
         Duration lasts = since.lasts(this, unconfirmed ? true : null);

@@ -14,8 +14,9 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Tells what each round finds, whatever is done about it: the verdict, the suspicion that pools
- * pause by, what a person should mend, and what would come of the next loss.
+ * Publishes the results of each decider round, whatever action follows: the verdict, the suspicion
+ * that pauses the pools, the problems that an operator should fix, and the outlook for the next
+ * failure.
  */
 public final class VerdictNews implements AutoCloseable {
 
@@ -41,7 +42,7 @@ public final class VerdictNews implements AutoCloseable {
         this.outlook = new OutlookWriter(context, book, findings::parts, nanos);
     }
 
-    /** A verdict on the primary. */
+    /** Publishes and stores a verdict on the primary, and updates the suspicion. */
     public void judged(Topology topology, Judgement judgement) {
         publisher.tell(topology, judgement);
         suspicion.update(topology, judgement.refusing());
@@ -49,10 +50,11 @@ public final class VerdictNews implements AutoCloseable {
     }
 
     /**
-     * What is not as the cluster file declares it.
+     * Raises alerts for differences between the cluster's state and the cluster file.
      *
      * @param following the standbys that stream from the primary
-     * @param toldElsewhere nodes that another alert asks a person to bring back
+     * @param toldElsewhere the nodes that need no alert from this check, usually because another
+     *     alert covers them
      */
     public void found(
             Topology topology,
@@ -64,10 +66,10 @@ public final class VerdictNews implements AutoCloseable {
     }
 
     /**
-     * What would come of the next loss; while the primary is healthy.
+     * Updates the outlook for the next failure. Call this method only while the primary is healthy.
      *
-     * @param following the standbys whose loss is looked at
-     * @param successions who would follow the primary by this evidence
+     * @param following the standbys whose failure is evaluated
+     * @param successions returns the nodes that could replace the primary, given some evidence
      */
     public void foreseen(
             Topology topology,
@@ -77,7 +79,7 @@ public final class VerdictNews implements AutoCloseable {
         outlook.healthy(topology, evidence, following, successions);
     }
 
-    /** An epoch was sealed: who was suspected before is not any more. */
+    /** Clears the suspicion of the primary after an epoch has been sealed. */
     public void sealed() {
         suspicion.clear();
     }

@@ -7,7 +7,7 @@ import io.pgbaton.events.PrimaryJudged;
 import java.time.Instant;
 import org.jboss.logging.Logger;
 
-/** Tells each change of verdict, once. */
+/** Logs each change of the verdict and publishes it as an event, once. */
 final class VerdictPublisher {
 
     private static final Logger LOG = Logger.getLogger(VerdictPublisher.class);

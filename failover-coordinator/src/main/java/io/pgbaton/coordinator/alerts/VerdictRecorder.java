@@ -15,12 +15,13 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the verdict that stands, where it is not <em>healthy</em>, in the store: {@code status}
- * shows it, and a successor finds it. One that asks for a person opens an alert, which is resolved
- * when another verdict has taken its place.
+ * Stores the current verdict in etcd unless it is <em>healthy</em>, so that {@code pgbaton status}
+ * shows it and the next decider finds it. A verdict that needs an operator's action raises an
+ * alert, which is resolved when the verdict changes.
  *
- * <p>What passes within a second is not stored, so that a failover does not wait for it; two
- * writable nodes are, for they may be one again before anybody looks.
+ * <p>A verdict that lasts less than a second is not stored, so that a failover does not wait for
+ * the write. A verdict of two writable nodes is stored immediately, because the condition may end
+ * before an operator sees it.
  */
 final class VerdictRecorder {
 

@@ -1,4 +1,4 @@
-/** What a decider tells people: alerts, verdicts and the outlook. */
+/** The decider's reports to operators: alerts, verdicts and the outlook. */
 @NullMarked
 package io.pgbaton.coordinator.alerts;
 

@@ -5,24 +5,24 @@ import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
 
 /**
- * An alert of a decider's. Whoever looks after it says with each look whether it stands: the {@link
- * io.pgbaton.operations.alerts.AlertBoard} tells it once, again when its severity changes, and once
- * when it is over.
+ * An alert that a decider raises. The check that owns the alert opens or clears it on every run.
+ * The {@link io.pgbaton.operations.alerts.AlertBoard} publishes an event only when the alert starts
+ * firing, changes its severity, or is resolved.
  *
- * @param subject the cluster's own name, or a node's
- * @param page that says what to do, relative to docs/; it has a heading of the alert's name
+ * @param subject the name of the cluster or of a node
+ * @param page the runbook page, relative to docs/, with a heading that is the alert's name
  */
 public record Alert(RecoveryContext context, String subject, String name, String page) {
 
     public static final String PAGE = "refusals.md";
     public static final String BACKUPS_PAGE = "backups.md";
 
-    /** About the cluster itself. */
+    /** Returns an alert about the cluster as a whole. */
     public static Alert ofCluster(RecoveryContext context, String name) {
         return new Alert(context, context.spec().name(), name, PAGE);
     }
 
-    /** About the cluster's backups. */
+    /** Returns an alert about the cluster's backups. */
     public static Alert ofBackups(RecoveryContext context, String name) {
         return new Alert(context, context.spec().name(), name, BACKUPS_PAGE);
     }
@@ -31,7 +31,7 @@ public record Alert(RecoveryContext context, String subject, String name, String
         return new Alert(context, node, name, PAGE);
     }
 
-    /** It stands. */
+    /** Raises the alert, or updates its severity and text if it is already firing. */
     public void open(String severity, String text) {
         context.events()
                 .publish(
@@ -45,14 +45,14 @@ public record Alert(RecoveryContext context, String subject, String name, String
                                 context.clock().instant()));
     }
 
-    /** It does not stand: told where the store says that it did. */
+    /** Clears the alert. A resolution is published only if etcd has the alert as firing. */
     public void clear() {
         context.events().clearAlert(subject, name);
     }
 
     /**
-     * It is over, and was known to stand: told even where the store has nothing of it, since an
-     * earlier release kept no alerts there.
+     * Resolves an alert that is known to have been firing. The resolution is published even if etcd
+     * has no record of the alert, because an earlier release did not store alerts there.
      */
     public void resolve() {
         context.events()

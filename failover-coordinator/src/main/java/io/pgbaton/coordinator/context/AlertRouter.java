@@ -7,7 +7,7 @@ import io.pgbaton.events.Event;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Clock;
 
-/** Leads a decider's alerts into the store, and everything else on to whoever publishes it. */
+/** Routes a decider's alerts to etcd, and all other events to the event publisher. */
 public record AlertRouter(AlertBoard alerts, EventSink events, Clock clock) implements EventSink {
 
     @Override

@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.jboss.logging.Logger;
 
 /**
- * Work that is done beside the decider's own thread, so that judging never waits for it.
+ * Runs maintenance tasks on background threads, so that failure detection never waits for them.
  * Thread-safe.
  */
 public final class Chores implements AutoCloseable {
@@ -15,9 +15,9 @@ public final class Chores implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Runs it, unless it runs already or did a moment ago.
+     * Starts a task in the background, unless it is already running or has just finished.
      *
-     * @param again how long after its end it may run once more
+     * @param again the minimum time between the end of one run and the start of the next
      */
     public void later(String what, Duration again, Runnable work) {
         if (closed || !since.due(what, Since.FOREVER)) {
@@ -37,7 +37,9 @@ public final class Chores implements AutoCloseable {
                         });
     }
 
-    /** Whether what runs is still wanted. */
+    /**
+     * Returns whether running tasks should continue, which is the case until this object is closed.
+     */
     public boolean wanted() {
         return !closed;
     }

@@ -19,12 +19,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a decider of one cluster works with, from term to term. What it works with in one of them,
- * under one version of the cluster file, is a {@link RecoveryContext}.
+ * The dependencies of one cluster's decider that outlast a term. Those for one term and one version
+ * of the cluster file are in a {@link RecoveryContext}.
  *
- * @param fleet what all clusters together may do at once
- * @param leaderAway asked to keep etcd's leader off a host; best effort
- * @param pods what the nodes are on Kubernetes; null: they are servers
+ * @param fleet the limit on automatic failovers across all clusters
+ * @param leaderAway moves etcd's leader off the given host; best effort
+ * @param pods the nodes' Kubernetes pods, or null if the nodes are not pods
  */
 public record DeciderContext(
         String cluster,
@@ -40,7 +40,7 @@ public record DeciderContext(
         Consumer<String> leaderAway,
         @Nullable NodePods pods) {
 
-    /** For nodes that are servers. */
+    /** Creates a context for nodes that are not Kubernetes pods. */
     public DeciderContext(
             String cluster,
             Store store,
@@ -89,7 +89,7 @@ public record DeciderContext(
         return views.get();
     }
 
-    /** What is worked with while this guard and this cluster file hold. */
+    /** Returns the context for one term's guard and one version of the cluster file. */
     public RecoveryContext recovery(
             ClusterSpec spec, StepGuard guard, NodeDialer warm, AlertBoard alerts) {
         EventSink routed = new AlertRouter(alerts, events, clock);

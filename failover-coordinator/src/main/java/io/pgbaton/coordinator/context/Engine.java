@@ -7,29 +7,38 @@ import io.pgbaton.connect.node.Login;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a decider does in a round, under one spec, for clusters of one kind. Used by one thread. */
+/**
+ * The decider's logic for one kind of cluster (plain streaming replication or Patroni), under one
+ * version of the cluster file. Not thread-safe.
+ */
 public interface Engine extends AutoCloseable {
 
     ClusterSpec spec();
 
-    /** Tells the sealed topology, which was perhaps told before. */
+    /** Publishes the sealed topology, which may have been published before. */
     void tell(Topology topology);
 
-    /** There is no topology yet: the spec is new. */
+    /** Adopts a newly declared cluster, which has no topology yet. */
     void adopt();
 
     /**
-     * Goes on where the cluster stands.
+     * Runs one round of the decider, continuing from the cluster's current state.
      *
-     * @param open the open journal, ours or a predecessor's: the write role is moving; null:
-     *     nothing is begun
+     * @param open the journal of the failover or switchover in progress, begun by this decider or a
+     *     previous one; null if there is none
      */
     void round(Topology topology, @Nullable Journal open);
 
-    /** The logins with which a session to each node is kept open, for the next recovery. */
+    /**
+     * Returns the logins for which a session to each node is kept open, ready for the next
+     * recovery.
+     */
     List<Login> kept();
 
-    /** Whether all was well when it was judged last: the next round may wait for news. */
+    /**
+     * Returns whether the last round found the cluster healthy, so that the next round may wait for
+     * new observations.
+     */
     boolean calm();
 
     @Override

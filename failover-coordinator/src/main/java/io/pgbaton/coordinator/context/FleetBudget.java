@@ -12,23 +12,27 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * How many clusters may be failed over at once by automation (docs/decisions/0042): when more are
- * convicted within a short time it is probably our own network. The count stands in the store, in
- * the transactions that begin epochs, so that deciders on several hosts never count apart.
- * Thread-safe.
+ * Limits how many clusters may fail over automatically within a short time (docs/decisions/0042).
+ * If more primaries seem to fail at once, the cause is probably pgbaton's own network. The count is
+ * updated in the etcd transactions that begin epochs, so deciders on different hosts always share
+ * one count. Thread-safe.
  */
 public final class FleetBudget {
 
     /**
-     * The bounds.
+     * The limits of the fleet budget.
      *
-     * @param most so many clusters in any case; at least 1
-     * @param percent of the declared clusters, where that is more; 0 to 100
-     * @param window within which failovers are counted together
+     * @param most the number of clusters that may always fail over; at least 1
+     * @param percent the percentage of all declared clusters that may fail over, if that is more; 0
+     *     to 100
+     * @param window the period within which failovers are counted together
      */
     public record Limits(int most, int percent, Duration window) {
 
-        /** Three clusters, or a tenth, within a minute. */
+        /**
+         * The default limits: three clusters or a tenth of all clusters, whichever is more, within
+         * a minute.
+         */
         public static final Limits DEFAULT = new Limits(3, 10, Duration.ofMinutes(1));
 
         public Limits {
@@ -48,8 +52,9 @@ public final class FleetBudget {
     private final Supplier<Optional<Versioned<FleetLedger>>> ledger;
 
     /**
-     * @param clusters how many are declared
-     * @param ledger what stands in the store; throws StoreUnavailable where that is not known
+     * @param clusters returns the number of declared clusters
+     * @param ledger returns the recent failovers recorded in etcd; throws StoreUnavailable if they
+     *     cannot be read
      */
     public FleetBudget(
             Limits limits,
@@ -60,7 +65,10 @@ public final class FleetBudget {
         this.ledger = ledger;
     }
 
-    /** Why this cluster is not to be failed over now; empty: it may be. */
+    /**
+     * Returns why the fleet budget forbids a failover of this cluster now, or empty if it allows
+     * one.
+     */
     public Optional<String> exceeded(String cluster, Instant now) {
         int most = limits.of(clusters.getAsInt());
         SortedSet<String> others = value(ledger.get()).others(cluster, now, limits.window());
@@ -75,7 +83,10 @@ public final class FleetBudget {
                                         most));
     }
 
-    /** Counts a failover of this cluster; holds only if nobody counted one meanwhile. */
+    /**
+     * Returns the etcd change that counts a failover of this cluster. The change commits only if no
+     * other failover was counted in the meantime.
+     */
     public Change<FleetLedger> count(String cluster, Instant now) {
         Optional<Versioned<FleetLedger>> before = ledger.get();
         FleetLedger next = value(before).with(cluster, now, limits.window());

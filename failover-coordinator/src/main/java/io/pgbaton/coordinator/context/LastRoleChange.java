@@ -8,9 +8,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last time that this decider gave the role to a node. What was seen of the old primary before
- * then shows it writable still: neither a stray nor a split brain. What was missed of the new one
- * before then convicts nobody: it answered when it was sealed. Used by one thread.
+ * Remembers when this decider last sealed a primary, so that outdated observations can be
+ * discarded. Earlier observations of the old primary still show it as writable, and must not count
+ * as a stray primary or a split brain. Earlier failed probes of the new primary must not convict
+ * it, because it responded when it was sealed. Not thread-safe.
  */
 public final class LastRoleChange {
 
@@ -26,15 +27,21 @@ public final class LastRoleChange {
         this.since = new Since(nanos);
     }
 
-    /** The role was sealed to a node, perhaps to the one that had it. */
+    /**
+     * Records that an epoch was sealed with {@code to} as its primary, which may be the same node
+     * as before.
+     */
     public void sealed(String from, String to) {
-        // The same move may come twice in a row, as where a primary takes its role back.
+        // Reset the timer: the same change can occur twice in a row, as when a primary is
+        // re-adopted.
         since.lasts(this, null);
         move = new Move(from, to);
         since.lasts(this, move);
     }
 
-    /** What is known, without what the move has made untrue. */
+    /**
+     * Returns the evidence without the observations that the last role change has made obsolete.
+     */
     public Evidence since(Evidence evidence) {
         Move last = move;
         if (last == null) {
@@ -45,7 +52,10 @@ public final class LastRoleChange {
         return recent() ? served.since(last.from(), ago) : served;
     }
 
-    /** Whether the role went to another node so lately that the clients come first. */
+    /**
+     * Returns whether the primary changed within the last second. Routine maintenance then waits,
+     * so that clients are served first.
+     */
     public boolean recent() {
         Move last = move;
         return last != null

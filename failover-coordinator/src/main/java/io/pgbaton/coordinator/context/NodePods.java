@@ -5,21 +5,21 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster's nodes as pods, each named like its node. */
+/** The Kubernetes pods of a cluster's nodes. Each pod has the name of its node. */
 public interface NodePods extends NodeRestart {
 
     /**
-     * What Services select a pod by.
+     * The labels by which Services select a pod.
      *
-     * @param role {@code primary} or {@code standby}; null: neither
-     * @param reads whether the door for reads leads there
+     * @param role {@code primary} or {@code standby}, or null for neither
+     * @param reads whether the read-only Service routes to the pod
      */
     record Labels(@Nullable String role, boolean reads) {}
 
-    /** Those of the pod that a node is now; empty: there is none. */
+    /** Returns the labels of a node's current pod, or empty if the node has no pod. */
     Optional<Labels> labels(String node) throws IOException;
 
-    /** Gives that pod others. */
+    /** Replaces the labels of a node's pod. */
     void label(String node, Labels labels) throws IOException;
 
     /** Returns the Kubernetes node that a node's pod runs on, or empty if there is none. */

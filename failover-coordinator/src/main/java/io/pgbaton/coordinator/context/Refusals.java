@@ -16,14 +16,18 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells each refusal once: to the store, for `status`, and as an event. One that waits for a
- * person's word calls that person at once, any other when it lasts: then nobody takes the writes.
+ * Reports each refusal once: in etcd, for {@code pgbaton status}, and as an event. A refusal that
+ * only an operator's command can end raises an alert immediately. Any other refusal raises one if
+ * it persists, because no node may be accepting writes.
  */
 public final class Refusals {
 
     private static final Logger LOG = Logger.getLogger(Refusals.class);
 
-    /** A failover that is refused for a moment only goes on by itself. */
+    /**
+     * The delay before a refusal raises an alert. A failover that is refused only briefly continues
+     * automatically.
+     */
     static final Duration LASTING = Duration.ofSeconds(10);
 
     private final RecoveryContext context;
@@ -40,10 +44,10 @@ public final class Refusals {
     }
 
     /**
-     * Tells it, unless it was told last.
+     * Reports a refusal, unless it is the same as the last one reported.
      *
-     * @param epoch of the open recovery, or of the topology where none is: {@code node prepare}
-     *     goes by it
+     * @param epoch the epoch of the open recovery, or of the topology if none is open; {@code node
+     *     prepare} relies on this value
      */
     public void tell(Epoch epoch, Veto veto, String reason, Map<String, String> nodes) {
         Instant now = context.clock().instant();
@@ -65,14 +69,15 @@ public final class Refusals {
     }
 
     /**
-     * Somebody has asked again, and waits for an answer: it is told although it may be the same.
+     * Makes the next refusal be reported even if it is unchanged, because an operator has made a
+     * new request and waits for the result.
      */
     public void anew() {
         toldNodes = Set.of();
         toldEpoch = Epoch.NONE;
     }
 
-    /** What was refused is over. */
+    /** Removes the stored refusal and resolves its alert. */
     public void clear() {
         resolve(null);
         toldVeto = null;
@@ -80,7 +85,10 @@ public final class Refusals {
         book.notices().refusal(null);
     }
 
-    /** Once: its reason may have figures that change with each look. */
+    /**
+     * Raises the alert for a refusal that persists. The alert is raised only once, because the
+     * reason may contain figures that change at every check.
+     */
     private void lasting(Veto veto, String reason, Instant now) {
         if (!called && veto.command().isEmpty() && !now.isBefore(since.plus(LASTING))) {
             called = true;
@@ -88,7 +96,7 @@ public final class Refusals {
         }
     }
 
-    /** Where nothing but a person's word is waited for, that person is called, once. */
+    /** Raises an alert, once, if the failover waits only for an operator's command. */
     private void alert(Veto veto, String reason) {
         resolve(veto);
         if (veto.command().isEmpty() || open().filter(veto::equals).isPresent()) {
@@ -98,7 +106,10 @@ public final class Refusals {
                 .open("critical", reason + "; to have it fail over: " + veto.command().get());
     }
 
-    /** Ends the alert that stands, whoever opened it, unless it is this one's. */
+    /**
+     * Resolves the alert of the stored refusal, whichever decider raised it, unless that refusal
+     * has the given veto.
+     */
     private void resolve(@Nullable Veto but) {
         book.notices()
                 .refusal()
@@ -116,7 +127,7 @@ public final class Refusals {
         }
     }
 
-    /** Which alert the stored refusal has opened. */
+    /** Returns the veto of the stored refusal, if it is one that raises an alert immediately. */
     private Optional<Veto> open() {
         return book.notices()
                 .refusal()

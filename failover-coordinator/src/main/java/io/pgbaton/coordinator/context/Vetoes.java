@@ -24,8 +24,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Why no failover begins by itself although the primary is convicted: what the cluster file and
- * people say, and step 0. Nothing has been touched yet.
+ * Determines why no automatic failover may start although the primary is convicted: the cluster
+ * file, a hold, the dry check (step 0) or the fleet budget. These checks run before any node is
+ * changed.
  */
 public final class Vetoes {
 
@@ -35,7 +36,7 @@ public final class Vetoes {
     private final Exposure exposure;
 
     /**
-     * @param exposure what is known of what the primary has written
+     * @param exposure the last known WAL position of the primary
      */
     public Vetoes(RecoveryContext context, JournalBook book, FleetBudget fleet, Exposure exposure) {
         this.exposure = exposure;
@@ -45,16 +46,19 @@ public final class Vetoes {
     }
 
     /**
-     * One of them.
+     * A veto with its explanation.
      *
-     * @param text one clause
+     * @param text one clause for operators
      */
     public record Objection(Veto veto, String text, Map<String, String> nodes) {
         private static Objection of(Veto veto, String more) {
             return new Objection(veto, veto.text() + ": " + more, Map.of());
         }
 
-        /** Without figures, which change with each look. */
+        /**
+         * Converts this veto to a forecast that no standby would be promoted. Omits figures, which
+         * change at every check.
+         */
         private Forecast.Succession nobody() {
             boolean meant =
                     switch (veto) {
@@ -72,7 +76,10 @@ public final class Vetoes {
         }
     }
 
-    /** The first that stands; empty: a failover begins. */
+    /**
+     * Returns the first veto that applies, or empty if a failover may start. Puts the cluster on
+     * hold if the fleet budget is exceeded.
+     */
     public Optional<Objection> standing(Topology topology, Judgement judgement, Evidence evidence) {
         Optional<Objection> found = found(topology, judgement, evidence);
         if (found.isPresent()) {
@@ -84,8 +91,9 @@ public final class Vetoes {
     }
 
     /**
-     * Whether a failover would begin, were the primary convicted now; without any effect. Not where
-     * it may acknowledge alone: nothing would show that it is cut off.
+     * Returns whether a failover would start if the primary were convicted now. Has no side
+     * effects. Returns false if the primary may acknowledge commits alone (n = 0), because nothing
+     * would then show that it is cut off.
      */
     public boolean noneWouldStand(Topology topology, Judgement judgement, Evidence evidence) {
         return Quorum.rules(topology, book.epochs()).stream().allMatch(DurabilityRule::synchronous)
@@ -93,7 +101,9 @@ public final class Vetoes {
                 && fleet.exceeded(context.spec().name(), now()).isEmpty();
     }
 
-    /** The first veto that stands, without a look at the fleet's budget, and without any effect. */
+    /**
+     * Returns the first veto that applies, without checking the fleet budget. Has no side effects.
+     */
     private Optional<Objection> found(Topology topology, Judgement judgement, Evidence evidence) {
         if (context.spec().failover().mode() != ClusterSpec.Mode.AUTOMATIC) {
             return Optional.of(advised(topology, evidence));
@@ -126,7 +136,10 @@ public final class Vetoes {
         return Optional.empty();
     }
 
-    /** Who would take the role over by itself, were this what the vantages tell. */
+    /**
+     * Returns the nodes that an automatic failover could promote if the vantages reported this
+     * evidence.
+     */
     public Forecast.Succession succession(Topology topology, Evidence evidence) {
         Judgement judgement = Judge.judge(context.spec(), topology, evidence);
         Optional<Objection> objection = found(topology, judgement, evidence);
@@ -145,7 +158,10 @@ public final class Vetoes {
                         topology.primary()));
     }
 
-    /** What was frozen by the fleet's budget goes on once its primary is seen healthy. */
+    /**
+     * Releases a hold that the fleet budget has set. Call this method when the primary is seen
+     * healthy.
+     */
     public void healthy() {
         if (book.requests().hold().filter(h -> h.kind() == Hold.Kind.FLEET_BUDGET).isPresent()) {
             book.requests().hold(null);

@@ -1,4 +1,4 @@
-/** What all parts of a decider's term share: the cluster, the store, its alerts and refusals. */
+/** The objects that all parts of a decider's term share: the cluster, etcd, alerts and refusals. */
 @NullMarked
 package io.pgbaton.coordinator.context;
 

@@ -7,15 +7,15 @@ import io.pgbaton.coordinator.context.DeciderContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica's part in the election of one cluster's decider: it takes part all the time, and
- * serves the terms that it is elected for.
+ * One coordinator's participation in the election of one cluster's decider. Campaigns continuously,
+ * and runs a {@link Term} each time it is elected.
  */
 public final class DeciderElection implements AutoCloseable {
 
     private final LeaderElection election;
     private @Nullable Term term;
 
-    /** Begins to take part. */
+    /** Joins the election. */
     public DeciderElection(DeciderContext decider, String instance, String address) {
         this.election =
                 new LeaderElection(
@@ -51,7 +51,7 @@ public final class DeciderElection implements AutoCloseable {
         }
     }
 
-    /** Whether it decides now, as far as it knows. */
+    /** Returns whether this coordinator is the decider, as far as it knows. */
     public synchronized boolean deciding() {
         return term != null;
     }

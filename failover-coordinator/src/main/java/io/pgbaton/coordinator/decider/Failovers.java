@@ -16,7 +16,10 @@ import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Failovers that nobody ordered: whether the primary is convicted, and whether a veto stands. */
+/**
+ * Starts automatic failovers: determines whether the primary is convicted, and whether a veto
+ * applies.
+ */
 final class Failovers {
 
     private final RecoveryContext context;
@@ -46,12 +49,15 @@ final class Failovers {
         this.vetoes = new Vetoes(context, book, fleet, exposure);
     }
 
-    /** Remembers what the primary had written when it was seen. */
+    /** Records the primary's latest observed WAL position. */
     void saw(Topology topology, Evidence evidence) {
         exposure.saw(topology, evidence);
     }
 
-    /** Whether the primary is convicted; where its voters may be wrong they dial afresh first. */
+    /**
+     * Returns whether the primary is convicted. If the voters' connections are in doubt, the voters
+     * are first made to reconnect.
+     */
     boolean convicted(Topology topology, Judgement judgement, Evidence evidence) {
         return judgement.verdict().convicts()
                 || stuck.convicts(
@@ -60,20 +66,23 @@ final class Failovers {
                         () -> vetoes.noneWouldStand(topology, judgement, evidence));
     }
 
-    /** Whether it would have been convicted just now, if more voters had dialled afresh. */
+    /**
+     * Returns whether the last check would have convicted the primary if more voters had
+     * reconnected.
+     */
     boolean vetoed() {
         return stuck.vetoed();
     }
 
-    /** Tells why a primary that seems dead is not convicted. */
+    /** Reports why a primary that appears dead is not convicted. */
     void spared(Topology topology, Judgement judgement, Evidence evidence) {
         unconfirmed.tell(topology, judgement, evidence);
     }
 
     /**
-     * Begins a recovery of a convicted primary's cluster.
+     * Starts a failover from a convicted primary.
      *
-     * @return what came of it; empty: a veto stands, which is told
+     * @return the outcome, or empty if a veto applies, which is then reported as a refusal
      */
     Optional<Outcome> begin(Topology topology, Judgement judgement, Evidence evidence) {
         String label = judgement.verdict().label();
@@ -95,12 +104,12 @@ final class Failovers {
                                 fleet.count(context.spec().name(), context.clock().instant())));
     }
 
-    /** Who would take over, were this what the vantages tell. */
+    /** Returns the nodes that could replace the primary if the vantages reported this evidence. */
     Forecast.Succession succession(Topology topology, Evidence evidence) {
         return vetoes.succession(topology, evidence);
     }
 
-    /** The primary serves: what the fleet's budget froze goes on. */
+    /** Releases a hold that the fleet budget has set, because the primary is serving clients. */
     void healthy() {
         vetoes.healthy();
     }

@@ -19,9 +19,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How each piece of work ended, in the log and for the rounds that follow: a seal takes suspicion
- * and refusal away, a refusal is told, and a recovery that stays open is counted as carried on in
- * vain.
+ * Logs the outcome of each operation and remembers it for the following rounds. A seal clears the
+ * suspicion and the refusal, a refusal is reported, and a recovery that stays open is timed as
+ * making no progress.
  */
 final class OutcomeHandler {
 
@@ -51,10 +51,10 @@ final class OutcomeHandler {
     }
 
     /**
-     * What came of it.
+     * Handles the outcome of an operation.
      *
-     * @param from the primary that it began with; empty at adoption
-     * @param epoch that it was about, where no journal is open
+     * @param from the primary when the operation began; empty for an adoption
+     * @param epoch the epoch of the operation, used if no journal is open
      */
     void ended(String from, Outcome outcome, Epoch epoch) {
         switch (outcome) {
@@ -78,27 +78,35 @@ final class OutcomeHandler {
         }
     }
 
-    /** The recovery is over, one way or the other. */
+    /** Stops timing the recovery, which has ended successfully or otherwise. */
     void over() {
         since.lasts(this, null);
     }
 
-    /** For how long an open journal's phase was carried on in vain; counted anew in each. */
+    /**
+     * Returns how long the open journal has been retried without progress. The time restarts in
+     * each phase.
+     */
     Duration inVain(@Nullable Journal open) {
         return open == null ? Duration.ZERO : since.known(this, Phase.of(open));
     }
 
-    /** Nothing is refused any more. */
+    /** Clears the current refusal. */
     void nothingRefused() {
         refusals.clear();
     }
 
-    /** What is known, without what the last change of roles has made untrue. */
+    /**
+     * Returns the evidence without the observations that the last role change has made obsolete.
+     */
     Evidence since(Evidence evidence) {
         return lastRoleChange.since(evidence);
     }
 
-    /** Whether the role went to another node so lately that the clients come first. */
+    /**
+     * Returns whether the primary changed within the last second. Routine maintenance then waits,
+     * so that clients are served first.
+     */
     boolean recent() {
         return lastRoleChange.recent();
     }

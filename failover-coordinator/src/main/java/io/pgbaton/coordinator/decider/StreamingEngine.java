@@ -40,8 +40,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Over plain streaming replication: pgbaton itself promotes. It gathers what is known, asks {@link
- * NextStep}, and carries that out.
+ * The engine for plain streaming replication, where pgbaton itself promotes standbys. Each round
+ * collects the evidence, asks {@link NextStep} what to do, and does it.
  */
 final class StreamingEngine implements HomeEngine {
 
@@ -114,9 +114,9 @@ final class StreamingEngine implements HomeEngine {
     }
 
     /**
-     * What a round goes by.
+     * The inputs of one round.
      *
-     * @param open the open journal; null: nothing is under way
+     * @param open the open journal, or null if no recovery is in progress
      */
     private record Round(
             Topology topology,
@@ -249,7 +249,7 @@ final class StreamingEngine implements HomeEngine {
         }
     }
 
-    /** Whether the cluster goes back in time: then that is done. */
+    /** Returns whether an in-place restore is in progress, and advances it if so. */
     private boolean isRestored(String primary) {
         if (!restorations.stands()) {
             return false;
@@ -260,7 +260,10 @@ final class StreamingEngine implements HomeEngine {
         return true;
     }
 
-    /** Whether the store may not be gone by: what can be done then is done. */
+    /**
+     * Returns whether etcd's data is outdated. If so, refuses pending requests, and continues from
+     * the nodes' records if an operator has consented.
+     */
     private boolean isBehind(String primary, Evidence evidence) {
         if (!behind.stands(evidence)) {
             return false;

@@ -23,8 +23,9 @@ import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
 /**
- * A primary through which no commit goes, or from which nothing is heard but by its voters: those
- * dial afresh, each on a thread of its own, and only what is stuck ever since is convicted.
+ * Handles a primary on which no commit completes, or to which only its voters are still connected.
+ * Makes the voters reconnect, each on a separate thread, and convicts the primary only if it stays
+ * stuck afterwards.
  */
 final class StuckPrimary {
 
@@ -48,10 +49,12 @@ final class StuckPrimary {
     }
 
     /**
-     * Has the voters dial afresh where that is due; whether the primary is convicted as stuck.
+     * Makes the voters reconnect if that is due, and returns whether the primary is convicted as
+     * stuck.
      *
-     * @param replaceable whether a failover could follow. One that still serves loses its voters
-     *     only then: where new logins fail, they do not come back to it
+     * @param replaceable whether a failover could follow; the voters of a primary that still serves
+     *     clients are disconnected only in that case, because they cannot reconnect while new
+     *     logins fail
      */
     boolean convicts(Topology topology, Judgement judgement, BooleanSupplier replaceable) {
         Duration silence = context.spec().failover().silence();
@@ -73,7 +76,10 @@ final class StuckPrimary {
         return false;
     }
 
-    /** Whether it would have been convicted the last time, if more voters had done as told. */
+    /**
+     * Returns whether the last check would have convicted the primary if more voters had
+     * reconnected.
+     */
     boolean vetoed() {
         return vetoed;
     }

@@ -30,9 +30,10 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One term as a cluster's decider: judges with each piece of news, recovers what is convicted, goes
- * on with what a predecessor left, keeps the rest in order. One thread; every statement and every
- * transaction is guarded by the lease (I1), so a term that does not know it is over does no harm.
+ * One term as a cluster's decider. Evaluates the primary at each new observation, fails over from a
+ * convicted primary, continues the work of the previous decider, and runs routine maintenance. Runs
+ * on one thread. The lease guards every statement and every transaction (I1), so a term that has
+ * not noticed its own end does no harm.
  */
 final class Term implements Runnable {
 
@@ -40,7 +41,7 @@ final class Term implements Runnable {
     private static final Duration TICK = Duration.ofMillis(50);
     private static final Duration CALM_TICK = Duration.ofMillis(250);
 
-    /** So long it waits for what the monitors see before it judges for the first time. */
+    /** How long a new term waits for the monitors' observations before its first verdict. */
     private static final Duration FIRST_SIGHT = Duration.ofMillis(200);
 
     private static final Duration KEEP_WARM = Duration.ofSeconds(1);
@@ -77,7 +78,7 @@ final class Term implements Runnable {
         this.routes = identities.routes(book.token(), System::nanoTime);
     }
 
-    /** It is over: nothing new is begun. */
+    /** Ends the term. No new work is started. */
     void end() {
         ended = true;
     }
@@ -93,7 +94,8 @@ final class Term implements Runnable {
             if (doors != null) {
                 doors.close();
             }
-            // Whatever ended it: the lease is given back, so that another is elected at once.
+            // Whatever ended the term, release the lease so that another decider is elected
+            // immediately.
             Engine last = engine;
             if (last != null) {
                 last.close();
@@ -158,7 +160,7 @@ final class Term implements Runnable {
         routes.round(view.get(), context);
         Optional<Topology> topology = book.topology();
         if (!introduced) {
-            // A predecessor may have died between its seal and the news of it.
+            // The previous decider may have died after sealing an epoch and before publishing it.
             topology.ifPresent(now::tell);
             introduced = true;
         }
@@ -191,8 +193,9 @@ final class Term implements Runnable {
     }
 
     /**
-     * Spec and hold are written by people: the revisions that a transaction expects must be theirs.
-     * The view's revision decreases when etcd has lost data.
+     * Returns whether operators have changed a hold or a request since the book was loaded. The
+     * book must then be reloaded, so that its transactions expect the current revisions. The view's
+     * revision decreases when etcd has lost data.
      */
     private boolean peopleChanged(ClusterView view) {
         return view.revision() != bookRevision && !book.requests().knows(view);

@@ -1,4 +1,6 @@
-/** The decider: its election, a term, what is watched, what is kept in order. */
+/**
+ * The decider: its election, its term, and the rounds in which it checks and maintains a cluster.
+ */
 @NullMarked
 package io.pgbaton.coordinator.decider;
 

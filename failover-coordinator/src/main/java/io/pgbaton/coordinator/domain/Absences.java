@@ -10,8 +10,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Since when each voter does not stream from the primary, as the primary tells it. By the monotonic
- * clock, and from this decider's first look on: a new one counts anew. Not thread-safe.
+ * Tracks how long each voter has not been streaming, as reported by the primary. Uses the monotonic
+ * clock and counts from this decider's first check, so a new decider starts from zero. Not
+ * thread-safe.
  */
 public final class Absences {
 
@@ -19,11 +20,11 @@ public final class Absences {
     private Epoch epoch = Epoch.NONE;
 
     /**
-     * Takes a look in.
+     * Records the result of one check.
      *
-     * @param epoch the sealed one; with another, all is counted anew
-     * @param voters whom the rules name
-     * @param streaming who streams now
+     * @param epoch the sealed epoch; a change of epoch resets all timers
+     * @param voters the voters of the quorum rules
+     * @param streaming the nodes that are streaming now
      * @param nanos the monotonic clock
      */
     public void saw(Epoch epoch, Collection<String> voters, Set<String> streaming, long nanos) {
@@ -40,7 +41,7 @@ public final class Absences {
         }
     }
 
-    /** Who has been away for longer than this. */
+    /** Returns the voters that have not been streaming for longer than the given time. */
     public SortedSet<String> longerThan(Duration bound, long nanos) {
         SortedSet<String> gone = new TreeSet<>();
         since.forEach(

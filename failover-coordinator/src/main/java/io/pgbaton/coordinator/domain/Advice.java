@@ -12,10 +12,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What automation would do with a convicted primary, were it let. Pure.
+ * Describes what an automatic failover would do about a convicted primary if {@code failover.mode}
+ * allowed it. Has no side effects.
  *
- * @param text one clause
- * @param nodes node to what would become of it, or what speaks against it
+ * @param text one clause for operators
+ * @param nodes for each node, what would happen to it or why it cannot be promoted
  */
 public record Advice(String text, Map<String, String> nodes) {
 
@@ -23,7 +24,7 @@ public record Advice(String text, Map<String, String> nodes) {
         nodes = Map.copyOf(nodes);
     }
 
-    /** What it would do now, by the evidence. */
+    /** Returns what an automatic failover would do now, given the evidence. */
     public static Advice of(
             ClusterSpec spec,
             Topology topology,

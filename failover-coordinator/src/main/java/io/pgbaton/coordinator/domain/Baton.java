@@ -5,20 +5,21 @@ import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.spec.Sites;
 
 /**
- * The last commit of a primary that hands the writes to the other site: a row of {@code
- * pgbaton.site} (docs/failover.md, "Two sites"). Whether it counts is decided by the promises of
- * that site's nodes, and by nothing else. Pure.
+ * The last commit of a primary that hands over to the other site: a row in {@code pgbaton.site}
+ * (docs/failover.md, "Two sites"). Only the promises of the receiving site's nodes determine
+ * whether the baton is valid. Has no side effects.
  *
- * @param epoch of the site that gives
- * @param site the one that is to serve
+ * @param epoch the epoch of the site that hands over
+ * @param site the site that is to become active
  */
 public record Baton(Epoch epoch, String site) {
     /**
-     * Whether a site may take it by a node that has it. The site that gives keeps the writes by
-     * having every such node promise this epoch; the one that takes, by having one promise an epoch
-     * of its own. Only one of them can succeed (I15).
+     * Returns whether this site may take the baton on a node that has the row. The giving site
+     * stays active by raising the promise of every node of this site to the baton's epoch. The
+     * receiving site takes over by raising one node's promise to an epoch of its own. Only one of
+     * the two can succeed (I15).
      *
-     * @param followed the epoch of the newest topology that this site has of the other
+     * @param followed the epoch of the other site's newest topology that this site knows
      * @param promised the node's promise
      */
     public boolean canBeTaken(Sites sites, Epoch followed, Promise promised) {

@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Corrects the order of positions (I5) after two or more candidates were lost before their seal
+ * Corrects the order of WAL positions (I5) after two or more candidates were lost before their seal
  * (docs/failover.md, "Competing branches"). Each of them began its own branch of WAL, possibly with
  * the same timeline number. The furthest position can then be on the branch of an earlier
- * candidate, while a shorter one holds commits that a later candidate acknowledged before its
- * marker. Pure.
+ * candidate, while a node with less WAL holds commits that a later candidate acknowledged before
+ * its marker. Has no side effects.
  *
  * @param topology the sealed topology
- * @param epochs every epoch on record
+ * @param epochs all recorded epochs
  */
 public record Branches(ClusterSpec spec, Topology topology, Collection<EpochRecord> epochs) {
 
@@ -32,16 +32,16 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
     @FunctionalInterface
     public interface Check {
 
-        /** For callers without an unsealed epoch. */
+        /** A check that excludes no voter, for callers without an unsealed epoch. */
         Check NONE = _ -> new Result(Map.of(), false);
 
         Result of(Collection<Revoked> voters);
     }
 
     /**
-     * The voters that must not be promoted although they are the furthest.
+     * The voters that must not be promoted although they have the furthest WAL position.
      *
-     * @param objections by node
+     * @param objections the reason for each excluded node
      * @param undecided whether these nodes may hold acknowledged commits, so that no other node may
      *     be promoted either
      */
@@ -50,7 +50,10 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
     /** A candidate that may have acknowledged commits. */
     private record Promotion(Epoch epoch, DurabilityRule rule, Fork fork) {}
 
-    /** Removes the furthest logs for as long as they are on a superseded branch. */
+    /**
+     * Excludes the voter with the furthest WAL position, repeatedly, for as long as that voter is
+     * on a superseded branch.
+     */
     public Result of(Collection<Revoked> voters) {
         List<Promotion> promotions = promotions();
         List<Revoked> left = new ArrayList<>(voters);
@@ -77,7 +80,10 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
         }
     }
 
-    /** A furthest log that may lack commits which this promotion's candidate acknowledged. */
+    /**
+     * A voter that has the furthest WAL position but may lack commits that this promotion's
+     * candidate acknowledged.
+     */
     private record Doubt(Revoked furthest, Promotion promotion) {}
 
     private Optional<Doubt> doubt(List<Promotion> promotions, List<Revoked> logs) {
@@ -101,7 +107,7 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
     }
 
     /**
-     * Returns whether a voter's log may end in commits of this candidate that precede its marker.
+     * Returns whether a voter's WAL may end in commits of this candidate that precede its marker.
      */
     private boolean mayHaveAcknowledged(Revoked log, Promotion promotion) {
         Position position = log.position();
@@ -113,7 +119,8 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
     }
 
     /**
-     * Returns whether a log that is the furthest has everything that this candidate acknowledged.
+     * Returns whether the voter with the furthest WAL position has every commit that this candidate
+     * acknowledged.
      */
     private boolean isOnBranchOf(Revoked log, Promotion promotion, List<Promotion> promotions) {
         Marker marker = log.position().marker();
@@ -132,7 +139,8 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
 
     /**
      * Returns whether a node was revoked when this candidate was chosen, and was not ahead of it. A
-     * rule of all nodes names voters that were not revoked.
+     * quorum rule that names all nodes is no evidence, because it can include voters that were not
+     * revoked.
      */
     private boolean wasCompared(Revoked log, Promotion promotion, List<Promotion> promotions) {
         return promotions.stream()
@@ -144,9 +152,9 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
     }
 
     /**
-     * Returns whether another log certainly descends from the candidate, and the furthest one has
-     * acknowledged nothing since. The candidate was chosen on the sealed timeline, so none of the
-     * nodes that were compared with it had a promotion then.
+     * Returns whether another voter's WAL certainly descends from the candidate, and the furthest
+     * voter has acknowledged nothing since. The candidate was chosen on the sealed timeline, so
+     * none of the nodes that were compared with it had a promotion in its WAL then.
      */
     private boolean isSuperseded(Doubt doubt, List<Promotion> promotions, List<Revoked> logs) {
         Promotion promotion = doubt.promotion();
@@ -170,7 +178,10 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
                 .toList();
     }
 
-    /** Returns the counting epochs, oldest first, without those that were re-adoptions. */
+    /**
+     * Returns the promotions of the unsealed epochs that may have acknowledged commits, oldest
+     * first. Re-adoptions are left out.
+     */
     private List<Promotion> promotions() {
         List<Promotion> promotions = new ArrayList<>();
         for (EpochRecord record : counting()) {

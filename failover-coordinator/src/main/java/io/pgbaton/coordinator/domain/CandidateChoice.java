@@ -18,31 +18,31 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Step 5: who is to be primary, and under which rule. Pure.
+ * Step 5 of a recovery: chooses the new primary and its quorum rule. Has no side effects.
  *
- * <p>The greatest position of R decides (I5); region and priority choose only among equals. What is
- * behind a preferred node is no reason to promote that node.
+ * <p>The furthest WAL position among the revoked voters (R) decides (I5). Region and priority only
+ * break ties: a preferred node is never promoted if it is behind another one.
  */
 public final class CandidateChoice {
 
     private CandidateChoice() {}
 
-    /** What came of it. */
+    /** The result of choosing a candidate. */
     public sealed interface Outcome {
-        /** This one, in this epoch, under this rule. */
+        /** A successful choice: the candidate, with its epoch and quorum rule. */
         record Chosen(Journal.Candidate candidate) implements Outcome {}
 
-        /** Nobody, and why, node by node. */
+        /** A refusal to promote any node, with the reason for each node. */
         record Refused(Veto veto, Map<String, String> nodes) implements Outcome {}
     }
 
     /**
-     * Chooses.
+     * Chooses the candidate among the revoked standbys, or refuses.
      *
-     * @param rules every rule that counts ({@link Quorum#rules})
-     * @param nInForce n of the sealed rule
+     * @param rules every quorum rule that must be satisfied ({@link Quorum#rules})
+     * @param nInForce the number of acknowledgements that the sealed rule requires
      * @param revoked the standbys that were revoked in this epoch, voters or not
-     * @param mandate whose order it is, and what he answers for
+     * @param mandate who requested the promotion, and which missing voters the request waives
      * @param branches excludes voters on the branch of an abandoned candidate
      */
     public static Outcome choose(
@@ -67,10 +67,11 @@ public final class CandidateChoice {
     }
 
     /**
-     * Chooses, with a given veto where the node that was asked for is passed over.
+     * Chooses the candidate, and refuses with the given veto if the requested node cannot be
+     * promoted.
      *
-     * @param passedOver the veto where somebody could be chosen, and not the node that was asked
-     *     for
+     * @param passedOver the veto to use if another node could be promoted but the requested one
+     *     cannot
      */
     static Outcome choose(
             ClusterSpec spec,
@@ -130,8 +131,9 @@ public final class CandidateChoice {
     }
 
     /**
-     * The voters; where somebody stands for those that are missing, whoever was revoked: a standby
-     * that is no voter may have more than the voters that are left.
+     * Returns the standbys to compare. Normally these are the revoked voters. If an operator has
+     * waived missing voters, all revoked standbys are compared, because a non-voter may have more
+     * WAL than the remaining voters.
      */
     private static SortedMap<String, Revoked> heard(
             Collection<DurabilityRule> rules, Collection<Revoked> revoked, Mandate mandate) {
@@ -149,8 +151,9 @@ public final class CandidateChoice {
     }
 
     /**
-     * All, if they are of one database system; else those of the one whose voters are enough: a
-     * majority of each rule, so at most one system's are. None where no system's are.
+     * Returns all voters if they have the same system identifier. Otherwise returns the voters of
+     * the one database system that satisfies I3, or none if no system does or if voters are waived.
+     * I3 requires a majority of each quorum rule, so at most one system can qualify.
      */
     private static SortedMap<String, Revoked> ofOneSystem(
             Collection<DurabilityRule> rules, SortedMap<String, Revoked> voters, Mandate mandate) {
@@ -183,7 +186,10 @@ public final class CandidateChoice {
         return nodes;
     }
 
-    /** Who is taken among equals: the old primary's region, then priority, then the name. */
+    /**
+     * Returns the order of preference among nodes with equal WAL positions: the old primary's
+     * region first, then priority, then name.
+     */
     static Comparator<String> preference(ClusterSpec spec, String oldPrimary) {
         String home = spec.node(oldPrimary).map(ClusterSpec.Node::region).orElse("");
         return Comparator.<String, Boolean>comparing(
@@ -201,7 +207,7 @@ public final class CandidateChoice {
             Revoked best) {
         SortedSet<String> voters = new TreeSet<>(revoked);
         voters.remove(best.node());
-        // Who is no voter and may not be promoted acknowledges nothing, forced or not.
+        // A non-voter that is not promotable never becomes a voter, even in a forced failover.
         voters.removeIf(node -> !votes(rules, node) && !spec.nodeOrThrow(node).promotable());
         boolean alone = voters.isEmpty();
         if (alone) {
@@ -223,9 +229,10 @@ public final class CandidateChoice {
     }
 
     /**
-     * At least one, where {@code whenShort: degrade} does not let the new primary serve without.
+     * Returns how many acknowledgements the new quorum rule requires: at least one, unless {@code
+     * whenShort: degrade} lets the new primary commit without a standby.
      *
-     * @param alone whether nobody else was revoked, to follow it
+     * @param alone whether no other revoked standby can follow the new primary
      */
     static int acknowledgements(ClusterSpec spec, int nInForce, boolean alone, int voters) {
         ClusterSpec.Durability durability = spec.durability();

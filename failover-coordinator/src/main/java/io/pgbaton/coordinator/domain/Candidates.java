@@ -11,12 +11,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who could be promoted, as far as can be told by what monitors saw, before anybody is revoked.
- * {@link CandidateChoice} decides by the final logs. Pure.
+ * Predicts which node could be promoted, from the monitors' observations and before any standby is
+ * revoked. {@link CandidateChoice} makes the actual choice from the final WAL positions. Has no
+ * side effects.
  *
- * @param oldPrimary whose region is home
- * @param heard the standbys whose logs are compared
- * @param known what is known of a node besides
+ * @param oldPrimary the node whose region is preferred
+ * @param heard the standbys whose WAL positions are compared
+ * @param known returns a node's eligibility apart from its WAL position
  */
 record Candidates(
         ClusterSpec spec,
@@ -28,7 +29,7 @@ record Candidates(
         heard = new TreeMap<>(heard);
     }
 
-    /** What speaks against a node. */
+    /** Returns why a node cannot be promoted, or empty if it can. */
     Optional<String> objection(String node) {
         Eligibility eligibility = known.apply(node);
         if (heard.containsKey(node)) {
@@ -40,10 +41,10 @@ record Candidates(
     }
 
     /**
-     * The one that would be chosen.
+     * Returns the node that would be chosen.
      *
-     * @param wanted only this one; null: whoever is the best
-     * @return null: none can
+     * @param wanted the only node to consider, or null to consider all
+     * @return the node, or null if none can be promoted
      */
     @Nullable String best(@Nullable String wanted) {
         return heard.keySet().stream()
@@ -53,7 +54,7 @@ record Candidates(
                 .orElse(null);
     }
 
-    /** The end of a node's log, for people. */
+    /** Returns the end of a node's WAL as text for operators. */
     String end(String node) {
         return Optional.ofNullable(heard.get(node))
                 .flatMap(LastAnswer::endOf)

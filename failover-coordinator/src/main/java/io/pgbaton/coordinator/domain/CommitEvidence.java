@@ -19,21 +19,21 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Whether commits go through: what became of the vantages' own heartbeats on the primary, and what
- * has come in at the voters.
+ * Evidence on whether commits complete: the results of the vantages' heartbeat writes on the
+ * primary, and what the voters have received.
  *
- * <p>A heartbeat that fails says something of the primary only from a vantage whose probe is
- * answered at the same time: otherwise it is the network between the two that is silent. One that
- * hangs may do so for the voters' sake, or behind somebody's lock: so a stall needs the voters'
- * word as well, that nothing at all comes from the primary any more.
+ * <p>A failed heartbeat counts only if the same vantage's probe is answered at the same time;
+ * otherwise the network between the two is at fault. A heartbeat may also hang because of the
+ * voters, or behind a lock. A stall therefore also requires the voters to report that they receive
+ * nothing from the primary.
  *
- * @param diskFull vantages whose newest heartbeats failed with 53100
- * @param readOnly vantages whose newest heartbeats failed with 25006
- * @param hanging for how long a majority of the named vantages has had an answer to each probe and
- *     to no heartbeat; zero when that is not so
- * @param dry for how long nothing has come in at so many voters that the others cannot acknowledge
- *     a commit under any rule; zero when that is not so
- * @param lines a line for each vantage whose heartbeats do not go through
+ * @param diskFull the vantages whose latest heartbeats failed with SQLSTATE 53100
+ * @param readOnly the vantages whose latest heartbeats failed with SQLSTATE 25006
+ * @param hanging how long a majority of the configured vantages has had answers to its probes but
+ *     not to its heartbeats; otherwise zero
+ * @param dry how long so many voters have received nothing that the others cannot acknowledge a
+ *     commit under any quorum rule; otherwise zero
+ * @param lines one line of text for each vantage whose heartbeats do not commit
  */
 record CommitEvidence(
         SortedSet<String> diskFull,
@@ -77,7 +77,9 @@ record CommitEvidence(
                 lines);
     }
 
-    /** For how long no commit has gone through, by both kinds of evidence. */
+    /**
+     * Returns how long no commit has completed, according to both the heartbeats and the voters.
+     */
     Duration stuckFor() {
         return hanging.compareTo(dry) < 0 ? hanging : dry;
     }
@@ -105,7 +107,10 @@ record CommitEvidence(
                 .collect(Collectors.toSet());
     }
 
-    /** The shortest that any vantage tells; zero where none does. */
+    /**
+     * Returns how long a voter has received nothing: the shortest time that any vantage reports, or
+     * zero if none reports one.
+     */
     private static Duration stalled(Evidence evidence, String voter) {
         return evidence.of(voter).values().stream()
                 .filter(s -> s.fresh() && s.answered())

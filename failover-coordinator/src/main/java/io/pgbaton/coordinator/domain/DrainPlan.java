@@ -9,11 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a switchover with {@code --drain-timeout} or {@code --terminate} treats running transactions.
- * Pure.
+ * The plan by which a switchover with {@code --drain-timeout} or {@code --terminate} handles
+ * running transactions. Has no side effects.
  *
- * @param timeout how long it waits before the pools pause
- * @param pause how long it waits while the pools queue their clients
+ * @param timeout how long the switchover waits before the pools pause
+ * @param pause how long the switchover waits while the pools queue their clients
  * @param limit why {@code pause} is shorter than the timeout; null if it is not
  */
 public record DrainPlan(
@@ -23,14 +23,18 @@ public record DrainPlan(
     public static final String ADVICE =
             "use pgbaton switchover --drain-timeout TIME to wait longer, or --terminate to terminate such sessions";
 
-    /** Clients still queue after the wait, during the promotion or the rollback. */
+    /**
+     * The part of a pool's {@code query_wait_timeout} that is reserved for the promotion or the
+     * rollback, during which clients are still queued.
+     */
     private static final Duration RESERVE = Duration.ofSeconds(10);
 
     /**
-     * Limits the pause so that no pool disconnects the clients that it has queued.
+     * Returns a plan whose pause is short enough that no pool disconnects the clients that it has
+     * queued.
      *
      * @param usual the pause of a switchover without options, which is always allowed
-     * @param pools by name, what the monitors saw of them lately
+     * @param pools the monitors' recent observations of each pool, by name
      */
     public static DrainPlan of(
             SwitchoverRequest.Drain drain,
@@ -65,12 +69,12 @@ public record DrainPlan(
         return new DrainPlan(drain.timeout(), pause, drain.terminate(), limit);
     }
 
-    /** This plan where nothing is waited for before the pools pause. */
+    /** Returns a copy of this plan that does not wait before the pools pause. */
     public DrainPlan onlyWhilePaused() {
         return new DrainPlan(Duration.ZERO, pause, terminate, limit);
     }
 
-    /** The line of the pre-flight report. */
+    /** Returns the line that describes this plan in the pre-flight report. */
     public SwitchoverReport.Check check() {
         return new SwitchoverReport.Check(
                 "drain",
@@ -85,7 +89,7 @@ public record DrainPlan(
                                 terminate ? "terminates their sessions" : "gives up"));
     }
 
-    /** What to do about transactions that outlasted the pause. */
+    /** Returns advice on what to do about transactions that outlasted the pause. */
     public String advice() {
         return limit == null
                 ? ADVICE

@@ -11,17 +11,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Step 0, without any side effect: could a recovery complete? If not, a possibly living primary is
- * not disturbed.
+ * Step 0 of a recovery: checks, without side effects, whether the recovery could complete. If it
+ * could not, the primary, which may still be alive, is left undisturbed.
  */
 public final class DryCheck {
 
     private DryCheck() {}
 
     /**
-     * The veto, if there is one, with what speaks against each node.
+     * Returns the veto with the reason for each node, or empty if a recovery could complete.
      *
-     * @param without a node that cannot be candidate or voter now: the one that is being replaced
+     * @param without the node that is being replaced, which can be neither candidate nor voter
      */
     public static Optional<CandidateChoice.Outcome.Refused> check(
             ClusterSpec spec, Collection<DurabilityRule> rules, Evidence evidence, String without) {
@@ -29,10 +29,10 @@ public final class DryCheck {
     }
 
     /**
-     * The veto, if there is one, against a failover that nobody ordered, which {@code
-     * failover.region} binds.
+     * Returns the veto against an automatic failover, or empty if there is none. Unlike a requested
+     * failover, an automatic one is restricted by {@code failover.region}.
      *
-     * @param oldPrimary whose region is home
+     * @param oldPrimary the node whose region {@code failover.region} refers to
      */
     public static Optional<CandidateChoice.Outcome.Refused> automatic(
             ClusterSpec spec,
@@ -43,7 +43,10 @@ public final class DryCheck {
         return check(spec, rules, evidence, without, oldPrimary, Mandate.AUTOMATIC);
     }
 
-    /** Whom an automatic failover that passes the check may promote, whatever their logs. */
+    /**
+     * Returns the nodes that an automatic failover may promote if it passes the dry check,
+     * regardless of their WAL positions.
+     */
     public static SortedSet<String> successors(
             ClusterSpec spec,
             Collection<DurabilityRule> rules,
@@ -97,7 +100,10 @@ public final class DryCheck {
                 : Optional.of(new CandidateChoice.Outcome.Refused(Veto.NO_CANDIDATE, against));
     }
 
-    /** What {@link CandidateChoice} would go by, whatever the node's log. */
+    /**
+     * Returns a node's eligibility by the criteria of {@link CandidateChoice} that do not depend on
+     * its WAL.
+     */
     private static Eligibility known(
             ClusterSpec spec,
             Collection<DurabilityRule> rules,

@@ -23,13 +23,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a node may become primary: all that can be known of it, and the first {@link Objection}
- * to it. Not thread-safe.
+ * Collects the reasons why a node may not become the primary, and reports the first {@link
+ * Objection}. Not thread-safe.
  *
- * <p>Each question begins with what the node was declared to be, and takes in what it has of the
- * two kinds of evidence. {@link #seen} and what follows it is what monitors saw before anybody was
- * revoked; {@link #revoked} is the final log after the revocation, by which alone somebody is
- * promoted.
+ * <p>An evaluation starts from the node's declaration and then adds checks against two kinds of
+ * evidence. {@link #seen} and the methods after it use the monitors' observations from before any
+ * revocation. {@link #revoked} uses the final WAL position after the revocation, which is the only
+ * basis for an actual promotion.
  */
 public final class Eligibility {
 
@@ -40,16 +40,20 @@ public final class Eligibility {
         this.node = node;
     }
 
-    /** Whatever it was declared to be: for whether its log could be read at all. */
+    /**
+     * Starts an evaluation that ignores the node's declaration, to check only whether its WAL
+     * position could be read.
+     */
     static Eligibility anybody(String node) {
         return new Eligibility(node);
     }
 
     /**
-     * By the cluster file.
+     * Starts an evaluation from the node's declaration in the cluster file.
      *
-     * @param oldPrimary whose region is home
-     * @param mandate whose order it is: {@code failover.region} binds automation only
+     * @param oldPrimary the node whose region {@code failover.region} refers to
+     * @param mandate who requested the promotion; {@code failover.region} restricts only automatic
+     *     failovers
      */
     static Eligibility declared(ClusterSpec spec, String oldPrimary, Mandate mandate, String node) {
         Eligibility eligibility = new Eligibility(node);
@@ -66,11 +70,11 @@ public final class Eligibility {
     }
 
     /**
-     * By the keys of Patroni, which declares the nodes itself.
+     * Starts an evaluation from Patroni's keys, because Patroni declares its members itself.
      *
-     * @param runs whether it is a member now
-     * @param candidate whether its tags let it lead
-     * @param synchronous the standbys that may have to acknowledge a commit; empty: none must
+     * @param runs whether the node is currently a member
+     * @param candidate whether the node's tags allow it to become the leader
+     * @param synchronous the standbys that may have to acknowledge a commit; empty if none has to
      */
     public static Eligibility member(
             String node, boolean runs, boolean candidate, Set<String> synchronous) {
@@ -82,27 +86,31 @@ public final class Eligibility {
                         Objection.NOT_SYNCHRONOUS);
     }
 
-    /** Takes in whose role it would be. */
+    /** Requires that the node is not the primary that is being replaced. */
     public Eligibility after(String primary) {
         return require(!node.equals(primary), Objection.PRIMARY);
     }
 
     /**
-     * Takes in who was chosen in an epoch that is open and is left for a new one.
+     * Requires that the node is not the candidate of the open epoch, which is being abandoned for a
+     * new one.
      *
-     * @param chosen null: nobody
+     * @param chosen that epoch's candidate, or null if it has none
      */
     Eligibility insteadOf(@Nullable String chosen) {
         return require(!node.equals(chosen), Objection.GIVEN_UP);
     }
 
-    /** Takes in who acknowledges commits: only their logs prove anything. */
+    /**
+     * Requires that the node is a voter, because only a voter's WAL proves which commits were
+     * acknowledged.
+     */
     Eligibility votes(Collection<DurabilityRule> rules) {
         return require(
                 rules.stream().anyMatch(rule -> rule.voters().contains(node)), Objection.NO_VOTER);
     }
 
-    /** Takes in what it said of itself lately. */
+    /** Requires that the node has recently answered a probe as a standby. */
     public Eligibility seen(Evidence evidence) {
         Optional<NodeState> state = evidence.state(node);
         return require(state.isPresent(), Objection.UNREACHABLE)
@@ -110,9 +118,9 @@ public final class Eligibility {
     }
 
     /**
-     * Takes in how far the others are (I5).
+     * Requires that no other node has a further WAL position (I5).
      *
-     * @param logs whose logs are compared, its own among them
+     * @param logs the WAL positions to compare, including this node's
      */
     Eligibility among(SortedMap<String, Position> logs) {
         Position own = Objects.requireNonNull(logs.get(node));
@@ -125,7 +133,7 @@ public final class Eligibility {
                 behind(own, best.getValue()));
     }
 
-    /** By what another log is further, for people. */
+    /** Describes for operators how a WAL position is behind the furthest one. */
     private static String behind(Position own, Position best) {
         if (!own.marker().epoch().equals(best.marker().epoch())) {
             return "epoch " + own.marker().epoch() + " < " + best.marker().epoch();
@@ -135,7 +143,10 @@ public final class Eligibility {
                 : "timeline " + own.history().timeline() + " < " + best.history().timeline();
     }
 
-    /** How far a node that serves on is, as monitors see it: they read no markers. */
+    /**
+     * Returns a running node's WAL position as the monitors see it. The position has no marker,
+     * because the monitors do not read markers.
+     */
     static Position position(NodeState state) {
         return new Position(
                 new Marker(Epoch.NONE, "", Lsn.ZERO),
@@ -143,7 +154,10 @@ public final class Eligibility {
                 LastAnswer.endOf(state).orElse(Lsn.ZERO));
     }
 
-    /** Takes in whether it could take over at once, and with all that the living primary has. */
+    /**
+     * Requires that the node could take over immediately from the running primary, with all of its
+     * data.
+     */
     Eligibility follows(ClusterSpec spec, Topology topology, Evidence evidence) {
         Optional<NodeState> seen = evidence.state(node);
         if (seen.isEmpty()) {
@@ -167,24 +181,26 @@ public final class Eligibility {
                 .require(!older, Objection.OLDER);
     }
 
-    /** Takes in what it has not flushed, by the word of the primary. */
+    /**
+     * Requires that the primary reports the node as streaming, with a flush lag within the limit.
+     */
     public Eligibility near(Evidence evidence, String primary) {
         Optional<Long> behind = evidence.lag(primary, node);
         return require(behind.isPresent(), Objection.NO_WALSENDER)
                 .require(behind.orElse(0L) <= Lag.MOST, Objection.LAGGING, behind.orElse(0L));
     }
 
-    /** Takes in what was found to be missing on it. */
+    /** Requires that the readiness checks found nothing that bars the node from promotion. */
     Eligibility ready(Readiness readiness) {
         readiness.against(node).ifPresent(why -> require(false, Objection.NOT_READY, why));
         return this;
     }
 
     /**
-     * Takes in who would acknowledge its commits. A new primary whom no other voter follows serves
-     * nobody until an old primary is copied from it [H5]. That is right where the old one is lost,
-     * and no price for a move that can wait. Two nodes have no other way, and none without {@code
-     * rejoin.reclone: automatic}.
+     * Requires that another voter could acknowledge the node's commits. A new primary without one
+     * cannot serve clients until the old primary has been re-cloned from it [H5]. That is
+     * acceptable in a failover, but not in a switchover, which can wait. A two-node cluster has no
+     * alternative, so it is exempt, provided that it has {@code rejoin.reclone: automatic}.
      */
     Eligibility acknowledged(ClusterSpec spec, Collection<DurabilityRule> rules) {
         boolean served =
@@ -200,9 +216,9 @@ public final class Eligibility {
     }
 
     /**
-     * Takes in its final log.
+     * Adds the checks that use the node's final WAL position after its revocation.
      *
-     * @param all who was revoked, and counts
+     * @param all the revoked standbys that are compared
      */
     Eligibility revoked(Revoked own, Collection<Revoked> all, Mandate mandate) {
         SortedMap<String, Position> logs = new TreeMap<>();
@@ -217,7 +233,8 @@ public final class Eligibility {
     }
 
     /**
-     * The first objection, a clause for people; empty: nothing that was taken in speaks against it.
+     * Returns the first objection as a clause for operators, or empty if the node passed all checks
+     * so far.
      */
     public Optional<String> objection() {
         return against.values().stream().findFirst();
@@ -234,7 +251,7 @@ public final class Eligibility {
         return serverVersion / 10000;
     }
 
-    /** Bytes that a standby has received and not replayed. */
+    /** Returns the number of WAL bytes that a standby has received but not replayed. */
     static long backlog(NodeState state) {
         String received = state.receiveLsn();
         String replayed = state.replayLsn();

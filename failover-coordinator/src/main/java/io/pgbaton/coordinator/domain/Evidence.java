@@ -10,25 +10,30 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * All sightings at one instant.
+ * A snapshot of every vantage's latest observation of every node.
  *
- * @param byNode node to vantage to what that vantage saw last
+ * @param byNode the latest observations, by node and then by vantage
  */
 public record Evidence(Map<String, Map<String, Sighting>> byNode) {
 
-    /** What each vantage saw of a node. */
+    /** Returns each vantage's latest observation of a node. */
     public Map<String, Sighting> of(String node) {
         return byNode.getOrDefault(node, Map.of());
     }
 
-    /** All but what was seen of a node longer ago than this. */
+    /**
+     * Returns this evidence without the observations of a node that are older than the given age.
+     */
     public Evidence since(String node, Duration ago) {
         Map<String, Sighting> newer = new HashMap<>(of(node));
         newer.values().removeIf(sighting -> sighting.age().compareTo(ago) > 0);
         return with(node, newer);
     }
 
-    /** All but a node's failures from before it was known to serve, this long ago. */
+    /**
+     * Returns this evidence without a node's failed probes from before it was known to be serving,
+     * which was {@code ago} before now.
+     */
     public Evidence servedSince(String node, Duration ago) {
         Map<String, Sighting> left = new HashMap<>();
         of(node).forEach(
@@ -37,7 +42,7 @@ public record Evidence(Map<String, Map<String, Sighting>> byNode) {
         return with(node, left);
     }
 
-    /** All but what was seen of these nodes. */
+    /** Returns this evidence without the observations of the given nodes. */
     public Evidence without(Collection<String> nodes) {
         Map<String, Map<String, Sighting>> others = new HashMap<>(byNode);
         others.keySet().removeAll(nodes);
@@ -50,7 +55,9 @@ public record Evidence(Map<String, Map<String, Sighting>> byNode) {
         return new Evidence(all);
     }
 
-    /** The newest fresh state that a node told any vantage. */
+    /**
+     * Returns the latest state that a node reported to any vantage, or empty if no report is fresh.
+     */
     public Optional<NodeState> state(String node) {
         return of(node).values().stream()
                 .filter(s -> s.fresh() && s.answered())
@@ -59,8 +66,8 @@ public record Evidence(Map<String, Map<String, Sighting>> byNode) {
     }
 
     /**
-     * Bytes that a standby has not flushed, by the word of the primary that it streams from; empty
-     * when that one does not know it.
+     * Returns a standby's flush lag in bytes as reported by the primary, or empty if the primary
+     * does not list the standby as streaming.
      */
     public Optional<Long> lag(String primary, String standby) {
         return state(primary).stream()

@@ -11,21 +11,21 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Keeps the newest sighting of each node from each vantage, and knows how old it is although clocks
- * differ.
+ * Keeps the latest observation of each node from each vantage, and computes its age although the
+ * hosts' clocks differ.
  *
- * <p>An observation's own age is counted from its arrival by the monotonic clock. What it spent on
- * the way (a feed that caught up after an outage, or that is late all the time) shows as an arrival
- * that is later, against the observation's own time stamp, than the vantage's <em>base</em>; that
- * excess is added.
+ * <p>An observation's age is the time since its arrival, by the monotonic clock, plus its delay in
+ * transit. Such a delay occurs when a feed catches up after an outage or lags constantly. To
+ * measure it, the arrival time is compared with the observation's own timestamp: the delay is the
+ * amount by which that difference exceeds the vantage's <em>base</em>.
  *
- * <p>The base is proven by an exchange with the monitor itself ({@link #exchanged}): it said what
- * its clock showed, and did so after it was asked. Without one it is the quickest arrival so far,
- * and the vantage counts only once that has stood for a second: one that is heard for the first
- * time, or that gets quicker all the while, may be telling a backlog. An arrival never makes the
- * base later; it only gives way by {@link #DRIFT}, as clocks do, so that a feed that lags steadily
- * stays late. A vantage whose clock was set back looks late, and convicts nobody, until the next
- * exchange.
+ * <p>A direct poll of the monitor establishes the base ({@link #exchanged}), because the monitor
+ * read its clock after the request was sent. Without a poll, the base is the fastest arrival so
+ * far, and the vantage counts only once that base has been stable for a second: a vantage that is
+ * new, or whose arrivals keep getting faster, may be delivering a backlog. An arrival never
+ * increases the base. The base grows only by the allowed clock {@link #DRIFT}, so a feed that lags
+ * constantly stays late. A vantage whose clock was set back appears late, and cannot help to
+ * convict the primary, until the next poll.
  *
  * <p>Not thread-safe.
  */
@@ -33,14 +33,17 @@ public final class EvidenceBook {
 
     private static final long WINDOW_NANOS = Duration.ofSeconds(30).toNanos();
 
-    /** Clocks drift apart by less than one part in so many: 200 millionths. */
+    /** The assumed limit of clock drift: one part in this many, or 200 ppm. */
     private static final long DRIFT = 5000;
 
     private final Map<String, Map<String, Entry>> byNode = new HashMap<>();
     private final Map<String, Transit> transits = new HashMap<>();
     private final Set<String> exchanged = new HashSet<>();
 
-    /** So much quicker than it settled on: what came before was late. */
+    /**
+     * If an observation arrives this much faster than the settled base, the earlier ones were
+     * delayed.
+     */
     private static final long LEAP_NANOS = Duration.ofMillis(500).toNanos();
 
     private static final Duration UNKNOWN = Sighting.FRESH.plusNanos(1);
@@ -48,14 +51,14 @@ public final class EvidenceBook {
     private record Entry(NodeObserved seen, long arrivedNanos, long skew) {}
 
     /**
-     * How quickly one vantage's observations can arrive. All skews are an instant of our monotonic
-     * clock less one of the vantage's wall clock.
+     * The minimum transit time of one vantage's observations. Every skew is a reading of the local
+     * monotonic clock minus a reading of the vantage's wall clock.
      *
-     * @param base no arrival can truly have been quicker, as far as is known
-     * @param baseAt when that was known
-     * @param windowStart when {@code settledOn} was looked at last
-     * @param settledOn the base when it last settled, or when this window began
-     * @param settledAt from when on it is trusted
+     * @param base the smallest skew that an arrival can have, as far as is known
+     * @param baseAt when {@code base} was determined
+     * @param windowStart when the current window for updating {@code settledOn} began
+     * @param settledOn the base when it last settled, or when the current window began
+     * @param settledAt the time from which the base is trusted
      */
     private record Transit(
             long base, long baseAt, long windowStart, long settledOn, long settledAt) {
@@ -64,7 +67,10 @@ public final class EvidenceBook {
             return new Transit(skew, now, now, skew, now + Sighting.FRESH.toNanos());
         }
 
-        /** The vantage's clock was read by asking it: trusted at once. */
+        /**
+         * Returns a base that is trusted immediately, because the vantage's clock was read by a
+         * direct poll.
+         */
         static Transit proven(long skew, long now) {
             return new Transit(skew, now, now, skew, now);
         }
@@ -85,7 +91,10 @@ public final class EvidenceBook {
             return base + (now - baseAt) / DRIFT;
         }
 
-        /** How late an arrival with this skew was, as far as is known at that instant. */
+        /**
+         * Returns the transit delay of an arrival with this skew, as far as it is known at the
+         * given time.
+         */
         Duration late(long skew, long now) {
             Duration late = Duration.ofNanos(Math.max(0, skew - base));
             return now - settledAt < 0 ? late.plus(UNKNOWN) : late;
@@ -93,10 +102,10 @@ public final class EvidenceBook {
     }
 
     /**
-     * Takes an observation.
+     * Adds an observation.
      *
-     * @param nanos the monotonic clock at its arrival
-     * @return whether it was news: not older than what was known from that vantage
+     * @param nanos the monotonic clock at the observation's arrival
+     * @return whether the observation was accepted; false if a newer one from that vantage is known
      */
     public boolean add(NodeObserved seen, long nanos) {
         long skew = nanos - epochNanos(seen.at());
@@ -113,12 +122,12 @@ public final class EvidenceBook {
     }
 
     /**
-     * Takes what a monitor said of its own clock when it was asked: from now on this is what its
-     * observations' ages are counted by, whichever way they come.
+     * Records a monitor's clock as read by a direct poll. From now on, the ages of that vantage's
+     * observations are computed from this reading, however they arrive.
      *
-     * @param clock what its wall clock showed, at some time between the question and the answer
-     * @param askedNanos the monotonic clock before it was asked: ages come out too great by as much
-     *     as the answer took at most, never too small
+     * @param clock the monitor's wall clock at some time between the request and the response
+     * @param askedNanos the monotonic clock before the request; ages are overestimated by at most
+     *     the round-trip time, and never underestimated
      * @param nanos the monotonic clock now
      */
     public void exchanged(String vantage, Instant clock, long askedNanos, long nanos) {
@@ -126,12 +135,14 @@ public final class EvidenceBook {
         exchanged.add(vantage);
     }
 
-    /** Whether this vantage's clock was ever read by asking it. */
+    /** Returns whether this vantage's clock has ever been read by a direct poll. */
     public boolean exchanged(String vantage) {
         return exchanged.contains(vantage);
     }
 
-    /** All that is known, aged to this instant of the monotonic clock. */
+    /**
+     * Returns the latest observations with their ages at the given reading of the monotonic clock.
+     */
     public Evidence at(long nanos) {
         Map<String, Map<String, Sighting>> all = new TreeMap<>();
         byNode.forEach(

@@ -15,16 +15,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a failover may lose where a rule with n = 0 counts: nothing proves that a standby has what
- * was acknowledged, so automation goes by the lag when the primary was seen last (docs/failover.md,
- * "n = 0"). Not thread-safe; a new decider knows nothing until it has seen the primary.
+ * Estimates the data loss of a failover when a quorum rule with n = 0 applies. Nothing then proves
+ * that a standby has every acknowledged commit, so an automatic failover is based on the
+ * replication lag when the primary was last seen (docs/failover.md, "n = 0"). A new decider has no
+ * estimate until it has seen the primary. Not thread-safe.
  */
 public final class Exposure {
 
     private Epoch epoch = Epoch.NONE;
     private @Nullable Lsn written;
 
-    /** Takes in what the primary says of itself now. */
+    /** Records the WAL position that the primary currently reports. */
     public void saw(Topology topology, Evidence evidence) {
         if (!topology.epoch().equals(epoch)) {
             epoch = topology.epoch();
@@ -38,11 +39,12 @@ public final class Exposure {
     }
 
     /**
-     * The veto, if there is one.
+     * Returns the veto against an automatic failover that may lose commits, or empty if there is
+     * none.
      *
-     * @param rules every rule that counts ({@link Quorum#rules})
-     * @param verdict what convicted the primary; only a proof that it is dead, and that it answers
-     *     nobody, rules out that it goes on alone
+     * @param rules every quorum rule that must be satisfied ({@link Quorum#rules})
+     * @param verdict the verdict that convicted the primary; unless the primary is proven dead and
+     *     answers no vantage, it may still be committing alone
      * @param without the primary
      */
     public Optional<CandidateChoice.Outcome.Refused> veto(
@@ -76,8 +78,8 @@ public final class Exposure {
     }
 
     /**
-     * Any vantage that the node answers still, if only that it is starting up: a majority may be
-     * refused by a firewall.
+     * Returns a vantage that the node still answers, even if only to say that it is starting up. A
+     * firewall may be refusing the connections of the majority.
      */
     private static Optional<String> answering(ClusterSpec spec, Evidence evidence, String node) {
         return evidence.of(node).entrySet().stream()
@@ -96,7 +98,10 @@ public final class Exposure {
                 new CandidateChoice.Outcome.Refused(Veto.MAY_LOSE_COMMITS, Map.of(node, why)));
     }
 
-    /** Bytes that the primary had written when it was seen last, and no reachable standby has. */
+    /**
+     * Returns the number of WAL bytes that the primary had written when it was last seen and that
+     * no reachable standby has.
+     */
     private OptionalLong missing(ClusterSpec spec, Evidence evidence, String without) {
         Lsn end = written;
         if (end == null) {

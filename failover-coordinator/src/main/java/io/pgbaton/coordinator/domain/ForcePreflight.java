@@ -22,13 +22,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a failover that somebody orders would do, what may be lost by it, and what no order can
- * relax (docs/decisions/0041). Pure.
+ * The pre-flight checks of a forced failover: what it would do, what data it may lose, and which
+ * conditions cannot be overridden (docs/decisions/0041). Has no side effects.
  *
- * @param rules every rule that counts ({@link Quorum#rules})
- * @param hold the hold in force; null: none
- * @param open the journal that is open; null: none
- * @param last what each node said of itself when it answered last
+ * @param rules every quorum rule that must be satisfied ({@link Quorum#rules})
+ * @param hold the active hold, or null
+ * @param open the open journal, or null
+ * @param last the state that each node reported in its last answer
  */
 public record ForcePreflight(
         ClusterSpec spec,
@@ -42,7 +42,7 @@ public record ForcePreflight(
 
     private static final String DOWN = "down ";
 
-    /** The report, with what stands against this order. */
+    /** Runs the checks for this request, and returns the report. */
     public FailoverReport report(FailoverRequest order) {
         SortedMap<String, NodeState> standbys = standbys();
         List<String> missing = missing(standbys.keySet());
@@ -73,7 +73,10 @@ public record ForcePreflight(
                 missing.isEmpty() ? 0L : null);
     }
 
-    /** Who could take writes: the primary, and who was chosen in its place. */
+    /**
+     * Returns the nodes that could be accepting writes: the primary, and the candidate of the open
+     * journal.
+     */
     private SortedSet<String> suspects() {
         SortedSet<String> nodes = new TreeSet<>(Set.of(topology.primary()));
         if (open != null && open.candidate() != null) {
@@ -94,7 +97,10 @@ public record ForcePreflight(
         return standbys;
     }
 
-    /** The voters whose word is missing, where those that are there do not prove enough (I3). */
+    /**
+     * Returns the unreachable voters of each quorum rule for which the reachable ones do not
+     * satisfy I3.
+     */
     private List<String> missing(Set<String> reachable) {
         SortedSet<String> missing = new TreeSet<>();
         for (DurabilityRule rule : rules) {
@@ -140,7 +146,10 @@ public record ForcePreflight(
                 healthy && open == null ? detail + "; use pgbaton switchover" : detail);
     }
 
-    /** A person's hold is for a person to end; pgbaton's own are for automation. */
+    /**
+     * Checks the hold. An operator's hold must be released first; pgbaton's own holds block only
+     * automatic failovers.
+     */
     private Check held() {
         if (hold == null) {
             return new Check("hold", true, "none");
@@ -172,7 +181,7 @@ public record ForcePreflight(
                                 + ", which may have what nobody else has");
     }
 
-    /** Whether a check is that a node which could go on is down. */
+    /** Returns whether a check verifies that a node which could still accept writes is down. */
     public static boolean restsOnDeath(Check check) {
         return check.name().startsWith(DOWN);
     }

@@ -8,25 +8,32 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The WAL of a standby that is not drained (docs/failover.md, "Held standbys"). Pure.
+ * The WAL of a delayed or paused standby, which is compared without being drained
+ * (docs/failover.md, "Held standbys"). Has no side effects.
  *
- * @param replayed its marker and timeline at the end of its last replayed record
- * @param received the end of its WAL; null if it has not streamed since it was started
- * @param checked the newest timeline whose fork {@code node prepare} has cut its WAL at; 0: none
+ * @param replayed the standby's marker and timeline at the end of its last replayed record
+ * @param received the end of the standby's WAL; null if it has not streamed since it was started
+ * @param checked the newest timeline at whose fork {@code node prepare} has cut off the standby's
+ *     WAL; 0 if none
  */
 public record HeldLog(Position replayed, @Nullable Lsn received, int checked) {
 
-    /** Whether what a standby has replayed is on a line. */
+    /** Whether the WAL that a standby has replayed is part of the primary's WAL history. */
     public enum Replayed {
         ON_LINE,
-        /** It is between a timeline switch and the marker that shows whose promotion it was. */
+        /**
+         * Replay is between a timeline switch and the marker that shows which node was promoted.
+         */
         UNPROVEN,
         DIVERGED
     }
 
-    /** Where a standby's WAL ends, compared with the point where a line left its timeline. */
+    /**
+     * The end of a standby's WAL, relative to the point at which the primary's history left the
+     * standby's timeline.
+     */
     public enum End {
-        /** The line is still on that timeline. */
+        /** The primary is still on the standby's timeline. */
         NO_FORK,
         BEFORE_FORK,
         PAST_FORK,
@@ -34,10 +41,12 @@ public record HeldLog(Position replayed, @Nullable Lsn received, int checked) {
     }
 
     /**
-     * Compares what it has replayed (I13, 5). Unlike a drained standby, it may stand before the
-     * commit of any marker, because that commit is delayed like all others.
+     * Compares the replayed WAL with the primary's history (I13, 5). Unlike a drained standby, a
+     * held one may be waiting just before the commit of any marker, because that commit is delayed
+     * like all others.
      *
-     * @param strict whether that makes it unproven, as it does for a standby that may vote
+     * @param strict whether such a position counts as unproven, as it does for a standby that may
+     *     become a voter
      */
     public Replayed replayedOn(Line line, boolean strict) {
         Marker marker = replayed.marker();
@@ -53,7 +62,10 @@ public record HeldLog(Position replayed, @Nullable Lsn received, int checked) {
                 : Replayed.UNPROVEN;
     }
 
-    /** Compares the WAL that it has yet to replay, which is on the same timeline. */
+    /**
+     * Compares the end of the WAL that is not yet replayed with the fork. That WAL is on the same
+     * timeline as the replayed WAL.
+     */
     public End endOn(Line line) {
         Lsn fork = fork(line).orElse(null);
         if (fork == null) {
@@ -65,7 +77,10 @@ public record HeldLog(Position replayed, @Nullable Lsn received, int checked) {
         return fork.atLeast(received) ? End.BEFORE_FORK : End.PAST_FORK;
     }
 
-    /** A promotion that came before the first marker is followed by none. */
+    /**
+     * Returns whether the standby's last timeline switch precedes the cluster's first marker. Such
+     * a promotion has no marker of its own.
+     */
     private boolean beforeAdoption(Line line) {
         TimelineHistory.Switch last = replayed.history().switches().getLast();
         return line.history().switches().contains(last)

@@ -12,14 +12,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The verdict (docs/failover.md, "Detection"): three kinds of evidence, each with its time, and on
- * doubt none. Pure.
+ * Computes the verdict on the primary (docs/failover.md, "Detection"). Combines three kinds of
+ * evidence (vantages, voters and commits), each with its own time limits, and does not convict the
+ * primary when in doubt. Has no side effects.
  */
 public final class Judge {
 
     private Judge() {}
 
-    /** Judges the topology's primary. */
+    /** Returns the verdict on the topology's primary, with its evidence. */
     public static Judgement judge(ClusterSpec spec, Topology topology, Evidence evidence) {
         PrimaryEvidence primary =
                 PrimaryEvidence.of(spec.failover(), evidence.of(topology.primary()));
@@ -111,8 +112,9 @@ public final class Judge {
     }
 
     /**
-     * Whether a majority misses the primary, voters vouch for it, and nothing comes from it: hung,
-     * or at rest and cut off from the vantages alone. Voters that dial afresh tell which.
+     * Returns whether a majority of vantages cannot reach the primary, while its voters are still
+     * connected but receive nothing. The primary is then either hung, or idle and cut off from the
+     * vantages only. Making the voters reconnect shows which.
      */
     private static boolean unheard(
             ClusterSpec spec,
@@ -125,15 +127,19 @@ public final class Judge {
     }
 
     /**
-     * Whether nobody new has got in for so long that the role is to move: voters that dial afresh
-     * are kept out like everybody else, and the primary is stuck then. If they get in, it serves.
+     * Returns whether new logins have failed for long enough to justify a failover. The voters are
+     * then made to reconnect. If they are locked out like other clients, the primary becomes stuck;
+     * if they can log in, it keeps serving.
      */
     private static boolean shut(ClusterSpec spec, LoginEvidence logins) {
         Duration patience = spec.failover().noLogins();
         return patience.isPositive() && logins.shut().compareTo(patience) >= 0;
     }
 
-    /** Whose word is missing to convict it, only because it may not be read. */
+    /**
+     * Returns the voters whose replication status the monitor role may not read, if only their
+     * confirmation is missing to convict the primary.
+     */
     private static Set<String> blinded(
             ClusterSpec spec,
             Topology topology,

@@ -6,17 +6,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A verdict with what it rests on.
+ * A verdict on the primary, with the evidence that it is based on.
  *
- * @param refusing vantage to the start of the run of refusals it sees; fresh ones only
- * @param reason one sentence
- * @param evidence a line for each vantage and each voter
- * @param redial whether the voters' connections are in doubt: it would tell more to have them dial
- *     afresh
- * @param proven whether a majority has the proof that it is dead, and nothing is missing to convict
- *     it but the word of voters that cannot be asked
- * @param unread voters whose receivers the monitor's role may not read, where nothing but their
- *     word is missing to convict it; empty else
+ * @param refusing for each vantage whose connections are refused, the time of the first refusal in
+ *     the series; fresh observations only
+ * @param reason one sentence for operators
+ * @param evidence one line for each vantage and each voter
+ * @param redial whether the voters' connections are in doubt, so that making them reconnect would
+ *     give more evidence
+ * @param proven whether a majority of vantages has proof that the primary is dead, and a conviction
+ *     lacks only the confirmation of unreachable voters
+ * @param unread the voters whose walreceiver status the monitor role may not read, if a conviction
+ *     lacks only their confirmation; otherwise empty
  */
 public record Judgement(
         Verdict verdict,

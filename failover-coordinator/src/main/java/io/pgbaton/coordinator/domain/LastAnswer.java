@@ -7,19 +7,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a node said of itself when it answered last, however long ago that is: no evidence, but what
- * a person wants to know before ordering a failover.
+ * The state that a node reported in its last answer, however old. It is not evidence for a verdict,
+ * but an operator needs it before forcing a failover.
  *
- * @param age since the answer arrived here
+ * @param age the time since the answer reached this coordinator
  */
 public record LastAnswer(NodeState state, Duration age) {
 
-    /** The end of its log then: what it had written, or received and replayed. */
+    /**
+     * Returns the end of the node's WAL at that time: the highest of its write, receive and replay
+     * positions.
+     */
     public Optional<Lsn> end() {
         return endOf(state);
     }
 
-    /** The end of a node's log, as far as that probe saw it. */
+    /** Returns the end of a node's WAL according to one probe. */
     static Optional<Lsn> endOf(NodeState state) {
         return Stream.of(state.writeLsn(), state.receiveLsn(), state.replayLsn())
                 .flatMap(Stream::ofNullable)

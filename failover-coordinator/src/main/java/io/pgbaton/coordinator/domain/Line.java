@@ -8,13 +8,13 @@ import io.pgbaton.cluster.domain.TimelineHistory;
 import java.util.List;
 
 /**
- * A primary's log, as far as others may have it: what a standby must be a prefix of to follow
- * (I13).
+ * The part of a primary's WAL history that other nodes may have. A standby may follow the primary
+ * only if its WAL is a prefix of this line (I13).
  *
- * @param markers every epoch marker in it, oldest first
- * @param history the primary's timeline now, and those before it
- * @param end how far others may have come: the true fork of a new primary, or what a standing one
- *     has flushed
+ * @param markers all epoch markers in the WAL, oldest first
+ * @param history the primary's current timeline and the earlier ones
+ * @param end the furthest position that other nodes may have reached: the actual fork of a newly
+ *     promoted primary, or the flush position of an established one
  */
 public record Line(List<Marker> markers, TimelineHistory history, Lsn end) {
 
@@ -23,16 +23,17 @@ public record Line(List<Marker> markers, TimelineHistory history, Lsn end) {
     }
 
     /**
-     * Whether this log is a prefix of the line: timeline and end lie in its history, the newest
-     * marker is the one that the line has at that end, and no promotion without a marker stands in
-     * it. Two nodes can own the same timeline number [V11]; the marker tells them apart.
+     * Returns whether a node's WAL is a prefix of this line. Its timeline and end must lie in the
+     * line's history, its newest marker must be the line's marker at that end, and it must not
+     * contain a promotion without a marker. Two nodes can use the same timeline number [V11]; the
+     * marker distinguishes them.
      *
-     * <p>A log that was cut off between a marker's position and its row (a few hundred bytes, with
-     * what other sessions wrote meanwhile) is not held, although it may be a prefix. After a
-     * promotion such a log is all that another node's promotion would be: a switch without a
-     * marker. After a re-adoption, whose marker follows no switch, it is all that a node would have
-     * that was killed in mid-promotion and wrote on [T10]. Nothing in it tells which, so it is
-     * rebuilt.
+     * <p>WAL that ends between a marker's position and its row (a few hundred bytes, plus what
+     * other sessions wrote meanwhile) is rejected, although it may be a prefix. After a promotion,
+     * such WAL looks the same as another node's promotion: a timeline switch without a marker.
+     * After a re-adoption, whose marker follows no switch, it looks the same as the WAL of a node
+     * that was killed in mid-promotion and continued writing [T10]. Nothing in the WAL
+     * distinguishes these cases, so the node is rebuilt.
      */
     public boolean holds(Position log) {
         return new Position(markerAt(log.end()), log.history(), log.end()).equals(log)
@@ -40,14 +41,15 @@ public record Line(List<Marker> markers, TimelineHistory history, Lsn end) {
     }
 
     /**
-     * Whether the line is known as far as this log goes: one that is not held then never will be. A
-     * primary writes on, and what came to a standby meanwhile is past the end that was read.
+     * Returns whether this line is known up to the end of a node's WAL, so that a rejection by
+     * {@link #holds} is final. The primary keeps writing, so a standby may have received WAL past
+     * the end that was read.
      */
     public boolean covers(Position log) {
         return log.history().timeline() != history.timeline() || end.atLeast(log.end());
     }
 
-    /** The newest marker below an end of log. */
+    /** Returns the newest marker before the given WAL position. */
     private Marker markerAt(Lsn logEnd) {
         Marker newest = new Marker(Epoch.NONE, "", Lsn.ZERO);
         for (Marker marker : markers) {

@@ -4,33 +4,33 @@ import io.pgbaton.cluster.domain.Position;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What others may have of a primary's log (I13): of the line that it left when it was promoted, up
- * to the fork; of its own timeline, all that it has flushed. The two are told apart by the timeline
- * that a log ends on: past the fork the old timeline may have what the node wrote when it was
- * killed in mid-promotion [T10].
+ * The parts of a primary's WAL that other nodes may have (I13): the timeline that it left at its
+ * promotion, up to the fork, and everything that it has flushed on its own timeline. The timeline
+ * on which a node's WAL ends determines which part applies. Past the fork, the old timeline may
+ * contain what the primary wrote after it was killed in mid-promotion [T10].
  *
- * @param shared a promoted node's line up to the fork, or a standing primary's whole line
- * @param own a promoted node's line with its own timeline; null: nobody can have followed it yet,
- *     or the other is the whole
+ * @param shared a promoted node's line up to the fork, or an established primary's whole line
+ * @param own a promoted node's line including its own timeline; null if no node can have followed
+ *     it yet, or if {@code shared} is the whole line
  */
 public record Lineage(Line shared, @Nullable Line own) {
 
-    /** One line, as far as it goes. */
+    /** Returns a lineage that consists of a single line. */
     public static Lineage of(Line line) {
         return new Lineage(line, null);
     }
 
-    /** Whether this log is a prefix of the line. */
+    /** Returns whether a node's WAL is a prefix of the primary's WAL history. */
     public boolean holds(Position log) {
         return line(log).holds(log);
     }
 
-    /** Whether the line is known as far as this log goes. */
+    /** Returns whether the primary's WAL history is known up to the end of a node's WAL. */
     public boolean covers(Position log) {
         return line(log).covers(log);
     }
 
-    /** The part of the line that this log is compared with. */
+    /** Returns the part of the primary's WAL history that a node's WAL is compared with. */
     public Line line(Position log) {
         return own != null && log.history().timeline() == own.history().timeline() ? own : shared;
     }

@@ -11,16 +11,16 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Whether anybody new gets in at the primary: what became of the vantages' own new logins. Only the
- * word of a vantage counts whose probe is answered at the same time, over a connection that stands:
- * otherwise the primary is missed, or restarts.
+ * Evidence on whether the primary accepts new connections: the results of the vantages' test
+ * logins. A vantage counts only if its probe over an existing connection is answered at the same
+ * time; otherwise the primary is unreachable or restarting.
  *
- * @param failing for how long a majority of the named vantages has got no session; zero where that
- *     is not so
- * @param shut for how long a majority has got no answer, or was told that the server shuts down:
- *     what another server would not repeat, unlike a refusal
- * @param why what the newest of them was told
- * @param lines a line for each vantage whose logins fail
+ * @param failing how long the logins of a majority of the configured vantages have failed;
+ *     otherwise zero
+ * @param shut how long the logins of a majority have got no response, or an error that the server
+ *     is shutting down; unlike a rejected login, these failures would not recur on another server
+ * @param why the error of one of the failed logins
+ * @param lines one line of text for each vantage whose logins fail
  */
 record LoginEvidence(Duration failing, Duration shut, String why, List<String> lines) {
 

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of each node's log, and what others had past a candidate's end. Pure. */
+/**
+ * Computes the data-loss part of a forced failover's report: each node's last known WAL position,
+ * and how much WAL other nodes had beyond the candidate's. Has no side effects.
+ */
 record Losses(ClusterSpec spec, Evidence evidence, Map<String, LastAnswer> last) {
 
     List<FailoverReport.Line> lines(
@@ -40,7 +43,10 @@ record Losses(ClusterSpec spec, Evidence evidence, Map<String, LastAnswer> last)
         return lines;
     }
 
-    /** Bytes that any other node was seen to have past this one's end; null: nobody knows. */
+    /**
+     * Returns the largest number of WAL bytes that another node was seen to have beyond the
+     * candidate's end, or null if that is unknown.
+     */
     @Nullable Long seenPast(@Nullable String candidate) {
         Optional<Lsn> own = candidate == null ? Optional.empty() : end(candidate);
         if (own.isEmpty()) {

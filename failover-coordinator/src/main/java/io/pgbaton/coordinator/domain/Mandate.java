@@ -8,35 +8,43 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who ordered a promotion, and what he answers for (docs/decisions/0041).
+ * Describes whether an operator requested a promotion, and which checks the request waives
+ * (docs/decisions/0041).
  *
- * @param person whether somebody ordered it: rules that are made for automation do not bind him
- * @param to the node that was asked for; null: the furthest
- * @param without voters whose word he stands for, as if they had been revoked
+ * @param person whether an operator requested the promotion; the restrictions on automatic
+ *     failovers then do not apply
+ * @param to the requested node, or null for the one with the furthest WAL position
+ * @param without the missing voters that the operator has waived, which count as revoked
  */
 public record Mandate(boolean person, @Nullable String to, Set<String> without) {
 
-    /** Nobody ordered it. */
+    /** The mandate of an automatic failover. */
     public static final Mandate AUTOMATIC = new Mandate(false, null, Set.of());
 
-    /** A planned switchover: nothing is relaxed but what binds automation only. */
+    /**
+     * The mandate of a planned switchover, which lifts only the restrictions on automatic
+     * failovers.
+     */
     public static final Mandate PLANNED = new Mandate(true, null, Set.of());
 
     public Mandate {
         without = Set.copyOf(without);
     }
 
-    /** What the author of a forced failover answers for. */
+    /** Returns the mandate of a forced failover. */
     public static Mandate of(FailoverRequest order) {
         return new Mandate(true, order.to(), Set.copyOf(order.without()));
     }
 
-    /** Whether I3 is asked of what was revoked alone. */
+    /** Returns whether the revoked voters alone must satisfy I3, because no voter is waived. */
     public boolean proves() {
         return without.isEmpty();
     }
 
-    /** I3, with those counted whose word he stands for; never without anybody's own. */
+    /**
+     * Returns whether I3 is satisfied when the waived voters count as revoked. At least one node
+     * must really have been revoked.
+     */
     public boolean enough(Collection<DurabilityRule> rules, Collection<String> revoked) {
         Set<String> counted = new TreeSet<>(revoked);
         counted.addAll(without);

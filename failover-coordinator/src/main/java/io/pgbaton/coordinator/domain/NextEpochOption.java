@@ -17,19 +17,20 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Whether an open recovery that goes on in vain is worth giving up although nobody else may be
- * promoted by I3, from what monitors saw. Nothing is decided by it: the next epoch proves what it
- * does, and may still go on with the same candidate ({@link Unsealed}). What somebody ordered is
- * given up by another order only. Pure.
+ * Determines from the monitors' observations whether a stalled recovery should be abandoned
+ * although I3 allows no other node to be promoted. No safety decision depends on the result: the
+ * next epoch proves its own steps, and may still continue with the same candidate ({@link
+ * Unsealed}). An epoch that an operator forced is abandoned only by another forced failover. Has no
+ * side effects.
  */
 public final class NextEpochOption {
 
     private NextEpochOption() {}
 
     /**
-     * What the next epoch could do; empty: nothing that this one cannot.
+     * Returns what the next epoch could do that the open one cannot, or empty if there is nothing.
      *
-     * @param epochs every epoch on record
+     * @param epochs all recorded epochs
      */
     public static Optional<String> of(
             ClusterSpec spec,
@@ -58,7 +59,10 @@ public final class NextEpochOption {
                 : Optional.of(candidate.node() + " was killed in mid-promotion, and started [T10]");
     }
 
-    /** Its marker waits for voters that nobody reaches, and there are others [H3]. */
+    /**
+     * Returns a reason to retry with a wider quorum rule: the candidate's marker waits for
+     * unreachable voters, and other nodes could acknowledge it instead [H3].
+     */
     private static Optional<String> anotherRule(
             ClusterSpec spec, Journal open, Journal.Candidate candidate, Evidence evidence) {
         DurabilityRule rule = candidate.rule();
@@ -72,12 +76,13 @@ public final class NextEpochOption {
     }
 
     /**
-     * Whether the old primary could take the role back from a promoted candidate that nobody can
-     * follow: it keeps standbys out, or they do not find it. Nothing was acknowledged there then
-     * [H2], and the old primary stands where it was left. Only in a switchover: else it was
-     * convicted, and may not be able to serve.
+     * Returns a reason to roll back to the old primary, if no standby can follow the promoted
+     * candidate: the candidate rejects the standbys, or they cannot reach it. The candidate has
+     * then acknowledged nothing [H2], and the old primary is unchanged. Applies only to a
+     * switchover, because in a failover the old primary was convicted and may be unable to serve
+     * clients.
      *
-     * @param epochs every epoch on record
+     * @param epochs all recorded epochs
      */
     public static Optional<String> back(
             ClusterSpec spec,
@@ -103,7 +108,7 @@ public final class NextEpochOption {
         others.remove(topology.primary());
         unsealed.forEach(rule -> others.remove(rule.primary()));
         if (epochs.stream().anyMatch(record -> !disjoint(record.toReclone(), others))) {
-            // Whoever left the line follows nobody before it is rebuilt.
+            // A node that has diverged cannot follow any primary until it is rebuilt.
             return Optional.empty();
         }
         Set<String> left = new TreeSet<>(topology.rule().voters());
@@ -123,7 +128,10 @@ public final class NextEpochOption {
                 : Optional.empty();
     }
 
-    /** Whether the sealed primary is there, and still one. */
+    /**
+     * Returns whether the sealed primary is reachable, and still runs as a primary on the sealed
+     * timeline.
+     */
     private static boolean stands(Topology topology, Evidence evidence) {
         return evidence.state(topology.primary())
                 .filter(state -> !state.inRecovery())
@@ -139,7 +147,8 @@ public final class NextEpochOption {
     }
 
     /**
-     * It is lost. Whoever can be revoked meets its rule: they descend from it [H4], or it has
+     * Returns a reason to continue without a lost candidate, if the standbys that can be revoked
+     * satisfy I3 for its quorum rule. Either they descend from the candidate [H4], or it has
      * acknowledged nothing and never will [H2].
      */
     private static Optional<String> withoutIt(

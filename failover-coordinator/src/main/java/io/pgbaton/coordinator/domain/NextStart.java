@@ -13,17 +13,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a running server would meet at its next start. Pure.
+ * The configuration that a running server would use at its next start. Has no side effects.
  *
- * @param running the values of {@link #SETTINGS} that it runs with
- * @param configured the values that its configuration files give it at the next start
- * @param errors what is wrong with its configuration files and the files that they name
- * @param filesChecked whether its libraries and TLS files could be checked
- * @param address the address at which it accepted the connection
- * @param slots the number of its replication slots
- * @param logicalSlots the number of logical ones among them
- * @param dataAsOf on a primary, when it started; on a standby, when the last transaction that it
- *     has replayed was committed, or null if that is unknown. Both are by a primary's clock
+ * @param running the current values of {@link #SETTINGS}
+ * @param configured the values that the configuration files set for the next start
+ * @param errors the errors in the configuration files and in the files that they name
+ * @param filesChecked whether the server's libraries and TLS files could be checked
+ * @param address the address at which the server accepted the connection
+ * @param slots the number of replication slots
+ * @param logicalSlots the number of logical replication slots
+ * @param dataAsOf on a primary, its start time; on a standby, the commit time of the last replayed
+ *     transaction, or null if that is unknown. Both are by a primary's clock
  */
 public record NextStart(
         Map<String, String> running,
@@ -35,7 +35,10 @@ public record NextStart(
         int logicalSlots,
         @Nullable Instant dataAsOf) {
 
-    /** A hot standby needs at least its primary's values (PostgreSQL manual, "Hot Standby"). */
+    /**
+     * The settings that must be at least as high on a hot standby as on its primary (PostgreSQL
+     * manual, "Hot Standby").
+     */
     static final List<String> LIMITS =
             List.of(
                     "max_connections",
@@ -77,7 +80,10 @@ public record NextStart(
         errors = List.copyOf(errors);
     }
 
-    /** Why it would not come back as a standby, whatever the other nodes do; empty if it would. */
+    /**
+     * Returns why the server would not come back as a standby, regardless of the other nodes, or an
+     * empty list if it would.
+     */
     List<String> problems(ClusterSpec.Node node) {
         List<String> found = new ArrayList<>(errors);
         if (OFF.matcher(text("hot_standby")).matches()) {
@@ -122,14 +128,14 @@ public record NextStart(
                 .anyMatch(reaching::contains);
     }
 
-    /** The value of an integer setting that it runs with. */
+    /** Returns the current value of an integer setting. */
     long now(String name) {
         return Long.parseLong(running.getOrDefault(name, "0"));
     }
 
     /**
-     * The value of an integer setting at the next start. PostgreSQL also reads hexadecimal, octal
-     * and fractional numbers; it reports any other text as an error of the file.
+     * Returns the value of an integer setting at the next start. PostgreSQL also reads hexadecimal,
+     * octal and fractional numbers; it reports any other text as an error of the file.
      */
     long next(String name) {
         try {

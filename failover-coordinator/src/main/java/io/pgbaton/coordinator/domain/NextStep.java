@@ -12,40 +12,47 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a decider does next: the first step that applies, and nothing beside it. Pure, so that the
- * decider and the model of it go by the same order.
+ * The decider's next action: only the first step that applies is taken. The choice has no side
+ * effects, so that the decider and its test model share the same order of steps.
  */
 public sealed interface NextStep {
 
-    /** What was begun is carried on, whoever began it (I10). */
+    /** Continues the open recovery, whichever decider began it (I10). */
     record Resume(Journal open) implements NextStep {}
 
-    /** What was begun is given up, for another epoch. */
+    /** Abandons the open recovery and begins a new epoch. */
     record Abandon(Journal open, String why) implements NextStep {}
 
-    /** The primary is convicted: another one takes its role, where no veto stands. */
+    /** Fails over from the convicted primary, unless a veto applies. */
     record Replace() implements NextStep {}
 
-    /** Nothing is proven against the primary: what people ask for, then what is out of order. */
+    /**
+     * Keeps the primary, which is not convicted: handles operators' requests, then routine
+     * maintenance.
+     */
     record Keep() implements NextStep {}
 
-    /** An open epoch that went on in vain for longer may take another way, where one is legal. */
+    /**
+     * An open epoch that makes no progress for longer than this may be abandoned, if there is a
+     * safe alternative.
+     */
     Duration IN_VAIN = Duration.ofSeconds(5);
 
     /**
-     * An open epoch whose candidate nobody follows may give the role back after so long in vain: a
-     * standby tries to connect every 5 s.
+     * An open epoch whose candidate no standby follows may be rolled back to the old primary after
+     * this time. A standby tries to connect every 5 s.
      */
     Duration UNFOLLOWED = Duration.ofSeconds(12);
 
     /**
-     * All that the step depends on.
+     * The inputs that determine the next step.
      *
-     * @param topology the one in force
-     * @param epochs every epoch on record
-     * @param open the open journal; null: nothing is under way
-     * @param inVain for how long its phase was carried on in vain
-     * @param convicted whether the primary of the topology is; matters where nothing is open
+     * @param topology the current topology
+     * @param epochs all recorded epochs
+     * @param open the open journal, or null if no recovery is in progress
+     * @param inVain how long the journal's current phase has been retried without progress
+     * @param convicted whether the topology's primary is convicted; relevant only if no journal is
+     *     open
      */
     record Seen(
             ClusterSpec spec,
@@ -61,7 +68,7 @@ public sealed interface NextStep {
         }
     }
 
-    /** Decides. */
+    /** Returns the decider's next step for these inputs. */
     static NextStep of(Seen seen) {
         Journal open = seen.open();
         if (open != null) {
@@ -73,9 +80,10 @@ public sealed interface NextStep {
     }
 
     /**
-     * Why an open epoch is given up: the one that it needs is gone, or has answered in vain for
-     * long, and another way is legal; or it went on in vain for long, and another epoch may do what
-     * this one cannot. Never without another way.
+     * Returns why the open epoch should be abandoned, or empty if it should continue. An epoch is
+     * abandoned only if there is an alternative. Either the node that it needs is unreachable or
+     * has made no progress for a long time, and a recovery could complete without that node; or the
+     * epoch has made no progress for a long time, and the next epoch could do what this one cannot.
      */
     private static Optional<String> hopeless(Seen seen, Journal open) {
         Topology topology = seen.topology();
@@ -99,12 +107,18 @@ public sealed interface NextStep {
                 : NextEpochOption.back(seen.spec(), topology, seen.epochs(), open, seen.evidence());
     }
 
-    /** An old primary that is unfenced, and needs no voter, may serve on unseen. */
+    /**
+     * Returns whether a quorum rule has n = 0. An unfenced old primary then needs no voter, and may
+     * keep serving clients unobserved.
+     */
     private static boolean acknowledgesAlone(Topology topology) {
         return !topology.rules().stream().allMatch(DurabilityRule::synchronous);
     }
 
-    /** Whether a majority of vantages has failed to reach it lately, refused or silent. */
+    /**
+     * Returns whether the latest probes of a majority of vantages to this node were refused or got
+     * no response.
+     */
     private static boolean isGone(Seen seen, String node) {
         ClusterSpec.Failover failover = seen.spec().failover();
         long failing =
@@ -118,7 +132,8 @@ public sealed interface NextStep {
     private static boolean hasOtherWay(Seen seen, String without) {
         Topology topology = seen.topology();
         List<DurabilityRule> rules = Quorum.rules(topology, seen.epochs());
-        // A candidate that may have acknowledged alone has what nobody else has.
+        // A candidate that may have acknowledged commits alone (n = 0) may have the only copy of
+        // them.
         return rules.stream()
                         .allMatch(
                                 rule ->

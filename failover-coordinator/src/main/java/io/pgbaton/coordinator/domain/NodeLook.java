@@ -12,21 +12,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node of either site has told the decider.
+ * The state that a node of either site has reported to the decider.
  *
- * @param system its system identifier
- * @param started when its server did, in seconds since 1970 as the server writes them
- * @param collations the versions of the libraries that it sorts text by
- * @param promise from its files
- * @param standby whether it is in recovery
- * @param readOnly whether its transactions are by default
- * @param delayed whether it applies WAL late on purpose, or not at all
- * @param slot through which its receiver streams; null: none streams
- * @param replayed how far it has replayed, or written
- * @param heartbeat the newest that it has; null: none
- * @param marker the newest that it has
- * @param baton the newest that it has; null: none
- * @param notes those that it has
+ * @param system the node's system identifier
+ * @param started the server's start time, in seconds since 1970, as formatted by the server
+ * @param collations the versions of the node's collation libraries
+ * @param promise the promise in the node's configuration files
+ * @param standby whether the node is in recovery
+ * @param readOnly whether transactions are read-only by default
+ * @param delayed whether WAL replay is deliberately delayed or paused
+ * @param slot the slot through which the node streams, or null if it does not stream
+ * @param replayed the replay position of a standby, or the write position of a primary
+ * @param heartbeat the node's newest heartbeat, or null
+ * @param marker the node's newest marker
+ * @param baton the node's newest baton, or null
+ * @param notes the site notes that the node has
  */
 public record NodeLook(
         String system,
@@ -46,17 +46,20 @@ public record NodeLook(
         notes = List.copyOf(notes);
     }
 
-    /** Whether clients can write there. */
+    /** Returns whether clients can write to this node. */
     public boolean takesWrites() {
         return !standby && !readOnly;
     }
 
-    /** Whether it streams from the primary of an epoch, which alone has this slot (I13). */
+    /**
+     * Returns whether this node streams from the given epoch's primary, which is the only node that
+     * has the epoch's slots (I13).
+     */
     public boolean follows(Epoch epoch, String node) {
         return standby && SlotNames.of(epoch, node).equals(slot);
     }
 
-    /** Its note of a kind. */
+    /** Returns this node's site note of the given type, if it has one. */
     public <T extends SiteNote> Optional<T> note(Class<T> kind) {
         return notes.stream().filter(kind::isInstance).map(kind::cast).findFirst();
     }

@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.domain;
 
 /**
- * What speaks against one node as the next primary. Of several the first is told: what a person can
- * change for good comes before what may pass.
+ * The reasons why a node cannot become the primary. If several apply, the first is reported: causes
+ * that an operator can fix permanently come before those that may be temporary.
  */
 enum Objection {
     OTHER_SYSTEM("is of another database system: %s"),
@@ -43,7 +43,7 @@ enum Objection {
         this.text = text;
     }
 
-    /** A clause for people that goes on after the node's name. */
+    /** Returns the reason as a clause for operators, to be placed after the node's name. */
     String text(Object... details) {
         return text.formatted(details);
     }

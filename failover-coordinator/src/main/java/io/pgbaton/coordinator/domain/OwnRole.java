@@ -3,18 +3,24 @@ package io.pgbaton.coordinator.domain;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what stands against everybody from what stands against pgbaton's own role alone. */
+/**
+ * Distinguishes errors that concern only pgbaton's own database role from errors that affect all
+ * clients.
+ */
 public final class OwnRole {
 
     /**
-     * By what the server said, with its SQLSTATE: no such login, no such right, or no such table.
-     * Clients have roles, lines of pg_hba.conf and tables of their own.
+     * Matches the SQLSTATE in a server error for a failed login, a missing privilege, or a missing
+     * table or schema. Clients have their own roles, pg_hba.conf lines and tables.
      */
     private static final Pattern CONCERNED = Pattern.compile("\\((28|42|3F)[0-9A-Z]{3}\\)");
 
     private OwnRole() {}
 
-    /** Whether a failure says nothing about what clients can do. */
+    /**
+     * Returns whether an error may be specific to pgbaton's role, and so says nothing about what
+     * clients can do.
+     */
     public static boolean concerns(@Nullable String detail) {
         return detail != null && CONCERNED.matcher(detail).find();
     }

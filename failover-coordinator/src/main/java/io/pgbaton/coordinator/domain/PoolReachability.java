@@ -9,15 +9,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the monitors saw of a pool lately.
+ * A summary of the monitors' recent observations of a pool.
  *
- * @param reachable whether its console answered any of them
- * @param detail for people
- * @param remarks what is wrong with its settings
- * @param paused databases whose clients wait
- * @param shut how those fare who want a new connection through it, if not well
- * @param queryWait how long it lets a client queue; zero: no limit; null: unknown
- * @param outOfService whether Kubernetes sends no clients to it, as while its pod shuts down
+ * @param reachable whether the pool's admin console answered any monitor
+ * @param detail a description for operators
+ * @param remarks the problems in the pool's settings
+ * @param paused the paused databases, whose clients wait
+ * @param shut the result of new logins through the pool if they fail; otherwise null
+ * @param queryWait how long the pool lets a client queue; zero for no limit, null if unknown
+ * @param outOfService whether Kubernetes sends no clients to the pool, as while its pod shuts down
  */
 public record PoolReachability(
         boolean reachable,
@@ -33,13 +33,13 @@ public record PoolReachability(
         paused = List.copyOf(paused);
     }
 
-    /** One that lets clients in, as far as is known. */
+    /** Creates a summary for a pool with no known login failures. */
     public PoolReachability(
             boolean reachable, String detail, List<String> remarks, List<String> paused) {
         this(reachable, detail, remarks, paused, null, null, false);
     }
 
-    /** One that is set as it should be. */
+    /** Creates a summary for a pool with no problems in its settings and no paused databases. */
     public PoolReachability(boolean reachable, String detail) {
         this(reachable, detail, List.of(), List.of());
     }
@@ -50,10 +50,10 @@ public record PoolReachability(
     }
 
     /**
-     * Whether a switchover may go by a pool. One that nobody has looked at lately may be there: its
-     * pause will tell, and is bounded.
+     * Returns the switchover's pre-flight check for a pool. A pool without recent observations
+     * passes, because it may be running: the attempt to pause it will show that, and has a timeout.
      *
-     * @param pools by name, those that were seen
+     * @param pools the pools that were recently observed, by name
      */
     public static SwitchoverReport.Check check(
             ClusterSpec.Pool pool, Map<String, PoolReachability> pools) {

@@ -18,15 +18,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands against a planned switchover before anything is touched: whatever is found here costs
- * no client anything. Pure.
+ * The pre-flight checks of a planned switchover. They run before any change, so a failed check does
+ * not affect clients. Has no side effects.
  *
- * @param rules every rule that counts ({@link Quorum#rules})
- * @param hold the hold in force; null: none
- * @param pools by name, what the monitors saw of them lately
- * @param readiness what was found to be missing on the nodes
- * @param because the verdict that it is to begin for, and without which it is not; null: it begins
- *     from a healthy primary
+ * @param rules every quorum rule that must be satisfied ({@link Quorum#rules})
+ * @param hold the active hold, or null
+ * @param pools the monitors' recent observations of each pool, by name
+ * @param readiness the results of the nodes' readiness checks
+ * @param because for a switchover by policy, the verdict that the primary must have; null for a
+ *     switchover from a healthy primary
  */
 public record Preflight(
         ClusterSpec spec,
@@ -45,9 +45,9 @@ public record Preflight(
     }
 
     /**
-     * The report.
+     * Runs the checks and returns the report.
      *
-     * @param wanted the node that was asked for; null: the best of those that could
+     * @param wanted the requested node, or null to choose the best eligible one
      */
     public SwitchoverReport report(@Nullable String wanted) {
         SortedMap<String, String> against = new TreeMap<>();
@@ -70,7 +70,8 @@ public record Preflight(
             checks.add(failed("settings", topology.primary() + ": " + stuck));
         }
         if (!readiness.told().isEmpty()) {
-            // What stands against it was said above.
+            // For information only: the findings that block the switchover have failed a check
+            // above.
             checks.add(passed("to mend", String.join("; ", readiness.told())));
         }
         @Nullable String unknown = to == null ? null : readiness.unknown().get(to);
@@ -98,7 +99,10 @@ public record Preflight(
         return new SwitchoverReport(topology.primary(), to, checks);
     }
 
-    /** The old primary takes the writes back where it can do without the new one. */
+    /**
+     * Describes what happens if no standby can follow the new primary. The old primary is
+     * reinstated if its quorum rule can be satisfied without the new one.
+     */
     private String unfollowed(String to) {
         List<String> left =
                 topology.rule().voters().stream().filter(voter -> !voter.equals(to)).toList();
@@ -160,7 +164,10 @@ public record Preflight(
                 : failed("rule", "is being changed to " + topology.pending().names());
     }
 
-    /** Who cannot be changed cannot be revoked either. */
+    /**
+     * Checks that enough voters can be revoked. A node whose settings cannot be changed cannot be
+     * revoked, and does not count.
+     */
     private SwitchoverReport.Check voters() {
         SortedMap<String, String> stuck = readiness.stuck();
         return DryCheck.check(spec, rules, evidence.without(stuck.keySet()), topology.primary())

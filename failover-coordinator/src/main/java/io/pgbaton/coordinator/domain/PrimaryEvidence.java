@@ -14,16 +14,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the named vantages say of the primary; an absent or stale one says nothing, and so counts as
- * no.
+ * The configured vantages, grouped by what they report about the primary. A missing or stale
+ * vantage is in no group, and so never counts toward a majority.
  *
- * @param alive it answered, or its server rejected the query
- * @param failing refused or silent, for however long
- * @param provenDead refused twice, {@code refusedGap} apart, or restarting beyond its grace
- * @param provenMissing those, and those that were refused or silent, whichever, at each probe for
- *     the time of {@code silence}
- * @param restarting 57P03 within the grace
- * @param refusing vantage to the start of its run of refusals
+ * @param alive the vantages whose probe the server answered or rejected with an error
+ * @param failing the vantages whose probes were refused or got no response, for any length of time
+ * @param provenDead the vantages that were refused twice, {@code refusedGap} apart, or that have
+ *     seen the server restarting for longer than the grace period
+ * @param provenMissing the vantages in {@code provenDead}, and those whose probes were all refused
+ *     or unanswered, in any mix, for {@code silence}
+ * @param restarting the vantages that get SQLSTATE 57P03 within the grace period
+ * @param refusing for each vantage whose connections are refused, the time of the first refusal in
+ *     the series
  */
 record PrimaryEvidence(
         SortedSet<String> alive,

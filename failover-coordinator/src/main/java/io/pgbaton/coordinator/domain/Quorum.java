@@ -9,19 +9,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/** I3: enough voters revoked, for the rule in force and for every pending or unsealed rule [V7]. */
+/**
+ * Implements invariant I3: a promotion needs enough revoked voters for the current quorum rule and
+ * for every pending or unsealed one [V7].
+ */
 public final class Quorum {
 
     private Quorum() {}
 
-    /** Whether this set of revoked nodes meets every set that could have acknowledged a commit. */
+    /**
+     * Returns whether the revoked nodes overlap every set of voters that could have acknowledged a
+     * commit.
+     */
     public static boolean enough(Collection<DurabilityRule> rules, Collection<String> revoked) {
         return !rules.isEmpty() && rules.stream().allMatch(rule -> rule.revokedBy(revoked));
     }
 
     /**
-     * All rules that count: those of the topology, and of every epoch that was begun after it, is
-     * not sealed, and whose candidate may have acknowledged something.
+     * Returns all quorum rules that a recovery must satisfy: those of the topology, and those of
+     * every later, unsealed epoch whose candidate may have acknowledged a commit.
      */
     public static List<DurabilityRule> rules(Topology topology, Collection<EpochRecord> epochs) {
         List<DurabilityRule> rules = new ArrayList<>(topology.rules());
@@ -34,8 +40,8 @@ public final class Quorum {
     }
 
     /**
-     * The epochs after the topology's in which somebody was to be primary, and that are not sealed,
-     * oldest first: each has a rule.
+     * Returns the unsealed epochs after the topology's in which a primary was chosen, oldest first.
+     * Each of them has a quorum rule.
      */
     public static List<EpochRecord> unsealed(Topology topology, Collection<EpochRecord> epochs) {
         return epochs.stream()

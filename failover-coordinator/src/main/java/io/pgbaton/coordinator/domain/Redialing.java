@@ -7,35 +7,36 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What must happen before a stuck primary is convicted: its voters dial afresh, since a stream that
- * hangs looks the same; and for {@code failover.silence} after that still nothing comes through.
+ * The state of the redial that must precede the conviction of a stuck primary. A hanging
+ * replication connection looks the same as a stuck primary, so the voters first reconnect. The
+ * primary is convicted only if still no commit completes for {@code failover.silence} after that.
  *
- * <p>Voters that would not even take that order could not be promoted either: they may be what is
- * stuck. Times are of a monotonic clock. Pure.
+ * <p>Voters that cannot be made to reconnect could not be promoted either, and may themselves be
+ * the cause. Times are readings of a monotonic clock. Has no side effects.
  */
 public sealed interface Redialing {
 
-    /** So many times {@code failover.silence} lie between two redials at least. */
+    /** The minimum interval between two redials, as a multiple of {@code failover.silence}. */
     int REST = 3;
 
     /**
-     * So many times {@code failover.silence} lie between two redials at least where only new logins
-     * fail: the voters' streams may well be whole.
+     * The minimum interval between two redials if only new logins fail, as a multiple of {@code
+     * failover.silence}. The voters' existing connections may well be healthy in that case.
      */
     int LONG_REST = 20;
 
-    /** Nothing was asked of the voters lately. */
+    /** No redial has been requested. */
     record Idle() implements Redialing {}
 
-    /** They are being told. */
+    /** The voters are being made to reconnect. */
     record Underway() implements Redialing {}
 
     /**
-     * They were told.
+     * The redial has finished.
      *
-     * @param took who did as told
-     * @param against why the others did not
-     * @param atNanos when the last of them had answered
+     * @param took the voters that were made to reconnect
+     * @param against the error for each of the other voters
+     * @param atNanos when the last voter responded
      */
     record Done(Set<String> took, Map<String, String> against, long atNanos) implements Redialing {
 
@@ -44,7 +45,7 @@ public sealed interface Redialing {
         }
     }
 
-    /** Whether the voters are to be told now. */
+    /** Returns whether the voters should be made to reconnect now. */
     default boolean due(Judgement judgement, Duration silence, long nanos) {
         return judgement.redial()
                 && switch (this) {
@@ -58,7 +59,10 @@ public sealed interface Redialing {
         return silence.multipliedBy(judgement.verdict().serves() ? LONG_REST : REST);
     }
 
-    /** Whether the primary is convicted: stuck ever since enough voters dialled afresh. */
+    /**
+     * Returns whether the primary is convicted: enough voters have reconnected, and it has been
+     * stuck ever since.
+     */
     default boolean convicts(
             Verdict verdict, Collection<DurabilityRule> rules, Duration silence, long nanos) {
         return inVain(verdict, silence, nanos)
@@ -66,7 +70,10 @@ public sealed interface Redialing {
                 && Quorum.enough(rules, done.took());
     }
 
-    /** Whether it would be convicted, if enough voters had done as told. */
+    /**
+     * Returns whether the primary has stayed stuck since the redial, so that it is convicted if
+     * enough voters reconnected.
+     */
     default boolean inVain(Verdict verdict, Duration silence, long nanos) {
         return verdict instanceof Verdict.Stuck(Duration lasted)
                 && this instanceof Done done

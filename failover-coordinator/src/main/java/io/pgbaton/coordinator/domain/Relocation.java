@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Orders the standbys that still stream from the primary's previous address. They reconnect one at
- * a time, so that commits go on, also if the standbys cannot use the new address. Pure.
+ * Determines the order in which standbys move from the primary's previous address to its new one.
+ * They reconnect one at a time, so that commits continue even if the standbys cannot use the new
+ * address. Has no side effects.
  */
 public final class Relocation {
 

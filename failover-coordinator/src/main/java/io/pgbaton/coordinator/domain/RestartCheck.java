@@ -13,9 +13,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether every node of a rolling restart would start again and follow its primary. Pure.
+ * Checks whether every node of a rolling restart would start again and follow its primary. Has no
+ * side effects.
  *
- * @param nodes what each node of the cluster would meet at its next start
+ * @param nodes the configuration that each node of the cluster would use at its next start
  * @param stops the nodes that are still to be restarted
  */
 public record RestartCheck(
@@ -26,7 +27,10 @@ public record RestartCheck(
         stops = List.copyOf(stops);
     }
 
-    /** Why no node may be stopped, and what to do; empty if all of them would come back. */
+    /**
+     * Returns why no node may be stopped and what to do about it, or empty if all nodes would come
+     * back.
+     */
     public Optional<String> objection() {
         List<String> broken = new ArrayList<>();
         for (String node : stops) {
@@ -49,8 +53,8 @@ public record RestartCheck(
     }
 
     /**
-     * The standby that the switchover has to promote, so that all others can follow it; null if any
-     * will do.
+     * Returns the standby that the switchover has to promote so that all others can follow it, or
+     * null if any will do.
      */
     public @Nullable String candidate() {
         List<String> able = candidates();
@@ -61,12 +65,16 @@ public record RestartCheck(
                         .orElse(null);
     }
 
-    /** The nodes to be restarted whose libraries and TLS files could not be checked. */
+    /** Returns the nodes to be restarted whose libraries and TLS files could not be checked. */
     public List<String> unchecked() {
         return stops.stream().filter(node -> !of(node).filesChecked()).toList();
     }
 
-    /** A standby compares its limits with the last values of its primary that it has replayed. */
+    /**
+     * Returns why a standby's next value of a limit would prevent its start, or empty. PostgreSQL
+     * compares the standby's limits with the primary's values in the WAL that the standby has
+     * replayed.
+     */
     private Optional<String> tooLow(String node, String limit) {
         String primary = topology.primary();
         long next = of(node).next(limit);
@@ -98,7 +106,10 @@ public record RestartCheck(
                 && replayed.isAfter(topology.since());
     }
 
-    /** No switchover lowers a limit: the new primary runs with the old value, too. */
+    /**
+     * Returns the advice to restart the primary first when a limit is lowered. A switchover cannot
+     * lower a limit, because the new primary also runs with the old value.
+     */
     private String primaryFirst(String limit) {
         String primary = topology.primary();
         long old = of(primary).now(limit);
@@ -160,7 +171,7 @@ public record RestartCheck(
                 .allMatch(node -> after(node.name(), limit) >= after(candidate, limit));
     }
 
-    /** The value that a node runs with at the end of the rolling restart. */
+    /** Returns the value that a node will run with at the end of the rolling restart. */
     private long after(String node, String limit) {
         return stops.contains(node) ? of(node).next(limit) : of(node).now(limit);
     }

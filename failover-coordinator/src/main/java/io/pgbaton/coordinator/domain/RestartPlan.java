@@ -11,16 +11,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which nodes a rolling restart restarts, in which order, and whether one is back in sync: no node
- * is taken out while another is. Pure.
+ * Determines which nodes a rolling restart restarts, in which order, and whether a node is back in
+ * sync. Only one node is out of service at a time. Has no side effects.
  */
 public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence) {
 
     /**
-     * The nodes, standbys first, the primary last.
+     * Returns the nodes to restart: the standbys first, the primary last.
      *
-     * @param only this one alone, whether a setting waits for it or not; null: each for which one
-     *     waits
+     * @param only the single node to restart, even without a pending setting; null for all nodes
+     *     with a setting that needs a restart
      */
     public List<Stop> stops(@Nullable String only) {
         List<Stop> stops = new ArrayList<>();
@@ -41,7 +41,10 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
         }
     }
 
-    /** Why no node may be taken out now: one is out already; empty: one may. */
+    /**
+     * Returns why no node may be stopped now (a standby is out of sync, or the quorum rule is
+     * changing), or empty if one may be.
+     */
     public Optional<String> notWhole() {
         if (topology.pending() != null) {
             return Optional.of("the rule is being changed to " + topology.pending().names());
@@ -53,7 +56,7 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
                 .findFirst();
     }
 
-    /** Why a standby is not in sync with the primary; empty: it is. */
+    /** Returns why a standby is not in sync with the primary, or empty if it is. */
     public Optional<String> notInSync(String node) {
         NodeState state = evidence.state(node).orElse(null);
         if (state == null) {
@@ -65,7 +68,8 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
         if (Boolean.TRUE.equals(state.delayed())
                 && !spec.nodeOrThrow(node).promotable()
                 && !topology.rule().voters().contains(node)) {
-            // After a restart or a role change it streams only once its delay has passed.
+            // After a restart or a role change, a delayed standby streams only once its delay has
+            // passed.
             return Optional.empty();
         }
         if (!StreamingStandbys.follows(spec, topology, node, state)) {
@@ -82,8 +86,8 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
     }
 
     /**
-     * Why a standby that is never promoted must not be restarted: a pause of replay does not
-     * survive a restart, and may be protecting data. Empty if it may be.
+     * Returns why a non-promotable standby must not be restarted, or empty if it may be. A restart
+     * resumes paused replay, and the pause may be protecting data.
      */
     public Optional<String> wouldResume(String node) {
         return evidence.state(node)
@@ -94,7 +98,10 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
                                         .formatted(node));
     }
 
-    /** Why a node is not back in sync after its restart for these settings; empty: it is. */
+    /**
+     * Returns why a restarted node is not yet in sync or still has its settings pending, or empty
+     * if its restart is complete.
+     */
     public Optional<String> notBack(Stop stop) {
         List<String> left =
                 new ArrayList<>(

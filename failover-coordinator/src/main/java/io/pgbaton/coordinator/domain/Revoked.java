@@ -5,14 +5,16 @@ import io.pgbaton.cluster.domain.Position;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A standby that was revoked in this epoch by the full handshake, and drained.
+ * A standby that was revoked in this epoch by the full handshake, and has replayed the WAL that it
+ * received.
  *
- * @param position final: nothing writes to its log any more
- * @param replayed the end of its last whole record, at or before the position's end
- * @param restoreCommand what stood in its files before; null when none
- * @param systemIdentifier of its database system
+ * @param position the final WAL position; the standby receives no more WAL
+ * @param replayed the end of the last complete WAL record, at or before the end of {@code position}
+ * @param restoreCommand the {@code restore_command} before the revocation, or null if there was
+ *     none
+ * @param systemIdentifier the standby's system identifier
  * @param serverVersion {@code server_version_num}
- * @param delayed whether it applies WAL with a delay on purpose
+ * @param delayed whether the standby deliberately applies WAL with a delay
  */
 public record Revoked(
         String node,
@@ -23,13 +25,14 @@ public record Revoked(
         int serverVersion,
         boolean delayed) {
 
-    /** Every segment of WAL ends at a multiple of this, whatever size it has. */
+    /** Every WAL segment ends at a multiple of this many bytes, whatever the segment size. */
     private static final long SEGMENT = 1L << 20;
 
     /**
-     * How far it can have come off a line. A torn last record is never replayed, whoever is
-     * followed, and does not count; but where it was cut off at the end of a segment, the server
-     * would go on with the next one and miss the switch of timeline [T14].
+     * Returns the position to compare with a primary's WAL history. A torn last record is never
+     * replayed, whichever primary the standby follows, so it is left out. The exception is a record
+     * that was cut off at the end of a segment: the server would then continue with the next
+     * segment and miss the timeline switch [T14].
      */
     public Position followable() {
         boolean torn = position.end().compareTo(replayed) > 0;

@@ -11,25 +11,26 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Which rule a standing cluster should have next: one step, weaker or stronger, never both (I2).
- * Pure.
+ * Plans the next quorum rule for a cluster with a running primary. Each step makes the rule either
+ * weaker or stronger, never both (I2). Has no side effects. The first step that applies is taken:
  *
  * <ol start="0">
- *   <li>a change that was begun goes on, unless it cannot be confirmed and the rule in force can:
- *       then it is taken back;
- *   <li>weaker: every promotable standby that streams is a voter;
- *   <li>weaker: no more acknowledgements than the cluster file asks for; with {@code whenShort:
- *       degrade}, no more than voters are left;
- *   <li>stronger: voters that are gone, or that the cluster file does not want, are dropped, as
- *       long as enough stream without them;
- *   <li>stronger: as many acknowledgements as the file asks for and voters can give.
+ *   <li>Continue a pending change, or roll it back if it cannot be confirmed and the current rule
+ *       can.
+ *   <li>Weaker: make every promotable standby that streams a voter.
+ *   <li>Weaker: require no more acknowledgements than the cluster file specifies; with {@code
+ *       whenShort: degrade}, no more than there are voters left.
+ *   <li>Stronger: drop the voters that are gone or that the cluster file excludes, provided that
+ *       enough others stream.
+ *   <li>Stronger: require as many acknowledgements as the cluster file specifies and the voters can
+ *       give.
  * </ol>
  *
- * <p>With {@code whenShort: block} the number of acknowledgements never goes below what is asked
- * for: writes wait. With {@code degrade} it goes down to zero.
+ * <p>With {@code whenShort: block}, the number of acknowledgements never drops below the specified
+ * one, and writes wait. With {@code degrade}, it can drop to zero.
  *
- * <p>A standby that applies WAL with a delay is a voter only where the others are fewer than the
- * cluster file asks for: a recovery would have to wait until it has replayed all.
+ * <p>A delayed standby is a voter only if there are fewer other standbys than the cluster file
+ * requires, because a recovery would have to wait until it has replayed all its WAL.
  */
 public final class RulePlan {
 
@@ -57,13 +58,13 @@ public final class RulePlan {
     }
 
     /**
-     * The rule to change to.
+     * Returns the quorum rule to change to next.
      *
-     * @param streaming nodes that stream from the primary; of those that are no voters only such as
-     *     follow through this epoch's slot
-     * @param gone voters that have not streamed for longer than {@code durability.shrinkAfter}
-     * @param delayed standbys that apply WAL with a delay on purpose
-     * @return empty when the rule in force is as it should be
+     * @param streaming the nodes that stream from the primary; non-voters only if they use this
+     *     epoch's slot
+     * @param gone the voters that have not streamed for longer than {@code durability.shrinkAfter}
+     * @param delayed the standbys that deliberately apply WAL with a delay
+     * @return the next rule, or empty if the current one needs no change
      */
     public static Optional<DurabilityRule> next(
             ClusterSpec spec,
@@ -101,7 +102,10 @@ public final class RulePlan {
         return rule.n() < able ? with(rule.voters(), able) : rule;
     }
 
-    /** Fewer voters than now, and enough of them stream for it to be confirmed. */
+    /**
+     * Returns whether these voters are fewer than the current ones, and enough of them stream to
+     * confirm the smaller rule.
+     */
     private boolean mayShrinkTo(SortedSet<String> voters) {
         return voters.size() < rule.voters().size()
                 && filtered(voters, streaming::contains).size() >= Math.max(1, rule.n());
@@ -111,7 +115,7 @@ public final class RulePlan {
         return declared(node) && !leftOut.contains(node);
     }
 
-    /** Whether the cluster file lets it be a voter. */
+    /** Returns whether the cluster file allows a node to be a voter. */
     private boolean declared(String node) {
         return !node.equals(rule.primary())
                 && spec.node(node).filter(ClusterSpec.Node::promotable).isPresent();
@@ -127,7 +131,10 @@ public final class RulePlan {
         return filtered;
     }
 
-    /** What a step does, for people: {@code dropped pg3; waits for 1}. */
+    /**
+     * Describes a change of the quorum rule for operators: the new rule, the added and dropped
+     * voters, and any change of n.
+     */
     public static String told(DurabilityRule before, DurabilityRule after) {
         Set<String> added = filtered(after.voters(), v -> !before.voters().contains(v));
         Set<String> dropped = filtered(before.voters(), v -> !after.voters().contains(v));

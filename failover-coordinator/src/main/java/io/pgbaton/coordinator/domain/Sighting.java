@@ -6,38 +6,49 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What one vantage saw of one node last, and how old that is now.
+ * One vantage's latest observation of one node, with its current age.
  *
- * @param age since the probe ended, by this coordinator's monotonic clock, the way here included
+ * @param age the time since the probe ended, by this coordinator's monotonic clock, including the
+ *     time in transit
  */
 public record Sighting(NodeObserved seen, Duration age) {
 
-    /** Older evidence is neither life nor death. */
+    /**
+     * The maximum age of an observation. An older one proves neither that a node is alive nor that
+     * it is dead.
+     */
     public static final Duration FRESH = Duration.ofSeconds(1);
 
     public boolean fresh() {
         return age.compareTo(FRESH) <= 0;
     }
 
-    /** Whether the node answered and told its state. */
+    /** Returns whether the node answered the probe and reported its state. */
     public boolean answered() {
         return seen.outcome() == ProbeOutcome.ANSWERED && seen.state() != null;
     }
 
-    /** Whether the node's server lives: it answered, or would not have us. */
+    /**
+     * Returns whether the node's server is running: it answered the probe, or rejected it with an
+     * error.
+     */
     public boolean alive() {
         return seen.outcome() == ProbeOutcome.ANSWERED || seen.outcome() == ProbeOutcome.REJECTED;
     }
 
-    /** Whether the node says that it starts up or shuts down, for less than that. */
+    /**
+     * Returns whether the node has been reporting that it is starting up or shutting down for less
+     * than the grace period.
+     */
     boolean restarting(Duration grace) {
         return seen.outcome() == ProbeOutcome.RESTARTING
                 && Duration.ofMillis(seen.outcomeAgeMillis()).compareTo(grace) < 0;
     }
 
     /**
-     * What is left of it when the node was known to serve this long ago: a failure that was seen
-     * before then is over, and one that goes on began then at the earliest.
+     * Adjusts this observation for a node that was known to be serving {@code ago} before now. A
+     * failure that was observed before then is discarded, and a continuing failure counts only from
+     * then.
      */
     Optional<Sighting> servedSince(Duration ago) {
         if (alive()) {
@@ -49,17 +60,20 @@ public record Sighting(NodeObserved seen, Duration age) {
                 : Optional.of(new Sighting(seen.withinLast(after.toMillis()), age));
     }
 
-    /** Whether the vantage missed the node: was refused, or heard nothing. */
+    /** Returns whether the probe was refused or got no response. */
     public boolean missed() {
         return seen.outcome() == ProbeOutcome.REFUSED || seen.outcome() == ProbeOutcome.SILENT;
     }
 
-    /** For how long each probe missed the node, refused or silent; zero when the newest did not. */
+    /**
+     * Returns how long all probes have been refused or unanswered, or zero if the latest one was
+     * neither.
+     */
     public Duration missing() {
         if (!missed()) {
             return Duration.ZERO;
         }
-        // A monitor of an older version tells the run of one outcome only.
+        // An older monitor reports only how long the latest outcome has lasted.
         Long missing = seen.missingMillis();
         return Duration.ofMillis(missing == null ? seen.outcomeAgeMillis() : missing);
     }

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether a node that may have acknowledged commits can still do so. Asked before a promotion that
- * goes without the word of voters: with them it could go on, and there would be two primaries.
- * Pure.
+ * Checks whether a node that may have acknowledged commits could still do so. Used before a
+ * promotion that waives missing voters: the node could keep committing with those voters, and there
+ * would be two primaries. Has no side effects.
  */
 record SignsOfLife(ClusterSpec spec, Topology topology, Evidence evidence) {
 
-    /** What shows that it lives; empty: nothing does. */
+    /** Returns the evidence that a node is still alive, or empty if there is none. */
     Optional<String> of(String node) {
         for (Map.Entry<String, Sighting> sight : evidence.of(node).entrySet()) {
             if (sight.getValue().fresh() && !sight.getValue().missed()) {
@@ -28,8 +28,9 @@ record SignsOfLife(ClusterSpec spec, Topology topology, Evidence evidence) {
     }
 
     /**
-     * Whether a majority of vantages was refused, twice, {@code refusedGap} apart: no postmaster
-     * listens there. Silence proves nothing.
+     * Returns whether a majority of vantages had their connections refused twice, {@code
+     * refusedGap} apart, so that no postmaster is listening on the node. A lack of response proves
+     * nothing.
      */
     boolean provenDown(String node) {
         long refused =

@@ -7,12 +7,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decider's clock, which no change of the system's time moves: since when a condition lasts,
- * and when work is due again. Only durations come out of it. Thread-safe.
+ * Measures how long conditions have lasted and when periodic tasks are due. Uses a monotonic clock,
+ * so changes of the system time have no effect, and exposes only durations. Thread-safe.
  */
 public final class Since {
 
-    /** Until {@link #postpone} says otherwise. */
+    /** An interval that keeps a task from being due until {@link #postpone} sets another one. */
     public static final Duration FOREVER = Duration.ofDays(36_500);
 
     private final LongSupplier nanos;
@@ -29,10 +29,12 @@ public final class Since {
     }
 
     /**
-     * How long a subject has been in a state without a break, as far as was told; zero at first.
+     * Records a subject's current state, and returns how long it has been reported in that state
+     * without interruption. Returns zero the first time.
      *
-     * @param subject whoever keeps count uses itself, or a type of its own
-     * @param state what it is now; null: nothing that is counted
+     * @param subject the key of the timer, usually the caller itself or an instance of a private
+     *     type
+     * @param state the current state, or null to reset the timer
      */
     public Duration lasts(Object subject, @Nullable Object state) {
         if (state == null) {
@@ -50,7 +52,10 @@ public final class Since {
         return Duration.ofNanos(now - spell.began());
     }
 
-    /** Only looks how long a subject has been in this state; zero where that is not known. */
+    /**
+     * Returns how long a subject has been in this state, or zero if that is not its recorded state.
+     * Records nothing.
+     */
     public Duration known(Object subject, Object state) {
         Spell spell = spells.get(subject);
         return spell == null || !spell.state().equals(state)
@@ -58,13 +63,15 @@ public final class Since {
                 : Duration.ofNanos(nanos.getAsLong() - spell.began());
     }
 
-    /** Whether work is due. */
+    /** Returns whether a task is due. */
     public boolean isDue(Object work) {
         Long next = notBefore.get(work);
         return next == null || nanos.getAsLong() - next >= 0;
     }
 
-    /** Whether work is due; if so, it is not for this time from now on. */
+    /**
+     * Returns whether a task is due, and if so, schedules its next run after the given interval.
+     */
     public boolean due(Object work, Duration again) {
         boolean due = isDue(work);
         if (due) {
@@ -73,7 +80,7 @@ public final class Since {
         return due;
     }
 
-    /** Work is due after this time, whatever was said before. */
+    /** Makes a task due after the given time, replacing its previous schedule. */
     public void postpone(Object work, Duration time) {
         notBefore.put(work, nanos.getAsLong() + time.toNanos());
     }

@@ -22,17 +22,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands against a move of the writes between the sites, before anything is touched. Pure.
+ * The pre-flight checks for making the other site the active one. They run before any change, and
+ * have no side effects.
  *
- * @param hold the one in force at this site; null: none
- * @param pools by name, what the monitors saw of this site's pools lately
+ * @param hold the active hold at this site, or null
+ * @param pools the monitors' recent observations of this site's pools, by name
  */
 public record SiteChecks(
         SiteSight sight,
         Topology topology,
         @Nullable Hold hold,
         Map<String, PoolReachability> pools) {
-    /** More is not sent and replayed while clients wait. */
+    /**
+     * The maximum replication lag in bytes. Clients wait while the remaining WAL is sent and
+     * replayed.
+     */
     private static final long MOST_BEHIND = 16L << 20;
 
     public SiteChecks {
@@ -40,9 +44,9 @@ public record SiteChecks(
     }
 
     /**
-     * At the site that is asked to hand the writes over.
+     * Runs the checks at the active site, which is asked to hand over.
      *
-     * @param restart why nobody can restart a node; empty: somebody can
+     * @param restart why pgbaton cannot restart a node, or empty if it can
      */
     public List<Check> giving(
             SiteNote.Request request, Judgement judgement, Optional<String> restart) {
@@ -93,9 +97,9 @@ public record SiteChecks(
     }
 
     /**
-     * At the site that asks for the writes.
+     * Runs the checks at the standby site, which asks to become active.
      *
-     * @param parts what is wrong with pgbaton's own parts there
+     * @param parts the findings about pgbaton's own components at that site
      */
     public List<Check> taking(Readiness readiness, List<Finding> parts) {
         List<Check> checks = new ArrayList<>();
@@ -125,7 +129,7 @@ public record SiteChecks(
                             node.name() + " " + against.orElse("follows " + topology.primary())));
         }
         for (Finding finding : parts) {
-            // Without enough monitors a site would serve, and never fail over.
+            // Without enough monitors, the site would become active but could never fail over.
             checks.add(
                     new Check(
                             "services",
@@ -176,7 +180,7 @@ public record SiteChecks(
                 : Optional.empty();
     }
 
-    /** At a site that does not wait for the other one. */
+    /** Runs the checks for a forced takeover, which does not wait for the other site. */
     public List<Check> forced(SiteTake.Force force) {
         boolean servedLast = !sight.spec().isFar(topology.primary());
         return List.of(
@@ -192,7 +196,10 @@ public record SiteChecks(
                                 : lost()));
     }
 
-    /** What a forced move to this site loses, as far as can be known here. */
+    /**
+     * Describes the data loss of a forced failover to this site, as far as it can be determined
+     * here.
+     */
     private String lost() {
         return sight.candidates().keySet().stream()
                 .flatMap(node -> sight.completeUntil(node, topology).stream())
@@ -281,7 +288,10 @@ public record SiteChecks(
                         + (missing.isEmpty() ? "" : "; not asked, and may have more: " + missing));
     }
 
-    /** A person's hold is for a person to end; pgbaton's own are for automation. */
+    /**
+     * Checks the hold. An operator's hold must be released first; pgbaton's own holds block only
+     * automatic failovers.
+     */
     private Check held() {
         boolean persons = hold != null && hold.kind() == Hold.Kind.OPERATOR;
         return new Check(
@@ -295,7 +305,9 @@ public record SiteChecks(
                                 : "none"));
     }
 
-    /** What two sites must agree on: which nodes there are, and where. */
+    /**
+     * Returns the list on which both sites must agree: every node and the site that it belongs to.
+     */
     public static List<String> declared(ClusterSpec spec) {
         Sites sites = Objects.requireNonNull(spec.sites());
         return spec.allNodes().stream()

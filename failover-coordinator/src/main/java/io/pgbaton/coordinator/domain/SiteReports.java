@@ -16,14 +16,15 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Words what is seen of both sites. Pure. */
+/** Builds the status report on both sites, and the texts derived from it. Has no side effects. */
 public final class SiteReports {
     private SiteReports() {}
 
     /**
-     * The report of this instant.
+     * Returns the current status report on both sites.
      *
-     * @param before what was told last: a site that does not answer still has what it had then
+     * @param before the previous report; an unreachable site is assumed to still have the data that
+     *     it had then
      */
     public static SiteReport of(
             SiteSight sight,
@@ -74,8 +75,8 @@ public final class SiteReports {
     }
 
     /**
-     * The nodes of the site that follows whose data are older than they may be, or of unknown age,
-     * and what is known of each.
+     * Describes each promotable node of the standby site whose replication lag exceeds {@code
+     * sites.maxLag} or is unknown.
      */
     public static List<String> behind(SiteReport report, ClusterSpec spec, Topology topology) {
         Instant oldest = report.at().minus(Objects.requireNonNull(spec.sites()).maxLag());
@@ -102,7 +103,10 @@ public final class SiteReports {
                 .toList();
     }
 
-    /** What nodes have kept aside, and nobody has seen to. */
+    /**
+     * Describes the diverged data that nodes saved when they rejoined, and that no operator has
+     * acknowledged yet.
+     */
     public static List<String> lost(Collection<Rejoin> rejoins) {
         return rejoins.stream()
                 .filter(rejoin -> rejoin.kept() != null)

@@ -11,13 +11,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a site does (docs/failover.md, "Two sites"). Pure, so that the decider and the model of it
- * go by the same.
+ * Determines a site's role in a two-site cluster (docs/failover.md, "Two sites"). Has no side
+ * effects, so that the decider and its test model share the same logic.
  *
- * @param topology the one in force at this site; null: none yet
- * @param open its open journal; null: none
- * @param onRecord the newest epoch that its store has
- * @param record null: this site has never served or followed beside another
+ * @param topology the current topology at this site, or null if there is none yet
+ * @param open this site's open journal, or null
+ * @param onRecord the newest epoch in this site's etcd
+ * @param record this site's stored state, or null if it has never been active or standby in a
+ *     two-site cluster
  */
 public record SiteRole(
         SiteSight sight,
@@ -25,7 +26,7 @@ public record SiteRole(
         @Nullable Journal open,
         Epoch onRecord,
         @Nullable SiteRecord record) {
-    /** Decides. */
+    /** Returns this site's current role. */
     public SiteReport.Role role() {
         if (theirs().compareTo(ours()) > 0) {
             return topology == null || leads() ? SiteReport.Role.REPLACED : SiteReport.Role.FOLLOWS;
@@ -34,8 +35,9 @@ public record SiteRole(
             return SiteReport.Role.SERVES;
         }
         if (!leads()) {
-            // A promise of this site's that its store knows is a claim. Any other shows that the
-            // store has lost something, which is told as at any site that serves.
+            // A promise to an epoch of this site that etcd knows is only an attempt to take over. A
+            // promise to an unknown one shows that etcd has lost data, which is reported as at any
+            // active site.
             return ours().compareTo(onRecord) > 0
                     ? SiteReport.Role.SERVES
                     : SiteReport.Role.FOLLOWS;
@@ -46,7 +48,7 @@ public record SiteRole(
         return confirmed() ? SiteReport.Role.SERVES : SiteReport.Role.WAITS;
     }
 
-    /** The newest epoch that the other site is known to have begun. */
+    /** Returns the newest epoch that the other site is known to have begun. */
     public Epoch theirs() {
         Sites sites = sight.sites();
         return Collections.max(
@@ -58,7 +60,7 @@ public record SiteRole(
                                 : Epoch.NONE));
     }
 
-    /** The newest epoch in which this site has served, or has gone about it. */
+    /** Returns the newest epoch in which this site was active, or tried to become active. */
     public Epoch ours() {
         return Collections.max(
                 List.of(
@@ -69,13 +71,16 @@ public record SiteRole(
                                 : Epoch.NONE));
     }
 
-    /** Whether its store says that it serves, or is about to. */
+    /** Returns whether this site's etcd records the site as active, or as becoming active. */
     private boolean leads() {
         return (open != null && !open.awaits())
                 || (topology != null && !sight.spec().isFar(topology.primary()));
     }
 
-    /** Whether it has been up without a break, or has asked the other site since. */
+    /**
+     * Returns whether this site may assume that it is still active: it has been up without
+     * interruption, or has checked the other site since its outage.
+     */
     private boolean confirmed() {
         if (record == null
                 || sight.home().entrySet().stream()

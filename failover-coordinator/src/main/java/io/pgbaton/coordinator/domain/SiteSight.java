@@ -20,12 +20,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The nodes of both sites at one instant. Pure.
+ * A snapshot of the nodes of both sites. Has no side effects.
  *
- * @param looks of the nodes that answer
- * @param refusing the nodes where nobody listens
- * @param unasked the nodes at which the first look has not ended yet
- * @param promised the highest that each node was ever seen with: a promise never goes down (I12)
+ * @param looks the state of each node that responds
+ * @param refusing the nodes that refuse connections
+ * @param unasked the nodes whose first check has not finished yet
+ * @param promised the highest promise ever seen on each node; a promise never decreases (I12)
  */
 public record SiteSight(
         ClusterSpec spec,
@@ -48,12 +48,12 @@ public record SiteSight(
         return Optional.ofNullable(looks.get(node));
     }
 
-    /** Those of this site that answer. */
+    /** Returns the nodes of this site that respond. */
     public SortedMap<String, NodeLook> home() {
         return among(spec.nodes());
     }
 
-    /** Those of the other site that answer. */
+    /** Returns the nodes of the other site that respond. */
     public SortedMap<String, NodeLook> far() {
         return among(spec.farNodes());
     }
@@ -64,7 +64,7 @@ public record SiteSight(
         return found;
     }
 
-    /** The standbys of this site that could be promoted. */
+    /** Returns the standbys of this site that could be promoted. */
     public SortedMap<String, NodeLook> candidates() {
         SortedMap<String, NodeLook> found = home();
         found.entrySet()
@@ -76,7 +76,7 @@ public record SiteSight(
         return found;
     }
 
-    /** The newest epoch that any node has promised, of those that pass. */
+    /** Returns the newest epoch that matches the predicate and that any node has promised. */
     public Epoch newest(Predicate<Epoch> which) {
         return promised.values().stream()
                 .map(Promise::epoch)
@@ -85,14 +85,14 @@ public record SiteSight(
                 .orElse(Epoch.NONE);
     }
 
-    /** The newest epoch that any node has promised. */
+    /** Returns the newest epoch that any node has promised. */
     public Epoch newest() {
         return newest(any -> true);
     }
 
     /**
-     * What the other site has sealed last, as its primary of that epoch tells; where none does, as
-     * far as that has reached any node.
+     * Returns the note with the other site's latest sealed topology. The copy on that epoch's
+     * primary is preferred; otherwise the newest copy that has reached any node is used.
      */
     public Optional<SiteNote.Serving> theirs() {
         return looks.entrySet().stream()
@@ -103,7 +103,8 @@ public record SiteSight(
     }
 
     /**
-     * The nodes of this site that are on the line of an epoch: its primary, and who follows that.
+     * Returns the nodes of this site that are known to share an epoch's WAL history: its primary,
+     * and the standbys that stream from that primary.
      */
     public Set<String> onTheLine(Topology topology) {
         SortedMap<String, NodeLook> found = home();
@@ -141,8 +142,9 @@ public record SiteSight(
     }
 
     /**
-     * Until when a standby has all that the primary's site has committed. One that has not followed
-     * that site yet has heartbeats of its own, which prove nothing.
+     * Returns the time up to which a standby has all commits of the primary's site. Returns empty
+     * for a standby that has not followed that site yet, because its heartbeats are from its own
+     * site and prove nothing.
      */
     public Optional<Instant> completeUntil(String node, Topology topology) {
         return of(node).filter(
@@ -153,7 +155,10 @@ public record SiteSight(
                 .map(NodeLook::heartbeat);
     }
 
-    /** A record by which the servers of this site that run now show that it has been up since. */
+    /**
+     * Returns the record with the start times of this site's running servers. A server that later
+     * has the same start time proves that the site has been up since.
+     */
     public SiteRecord witnessing(SiteRecord record) {
         Map<String, String> starts = new TreeMap<>(record.witnesses());
         home().forEach((node, look) -> starts.put(node, look.started()));

@@ -7,12 +7,15 @@ import io.pgbaton.events.NodeState;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Which standbys stream from the sealed primary through this epoch's slot, as they say. Pure. */
+/**
+ * Determines from the standbys' own reports which of them stream from the sealed primary through
+ * this epoch's slot. Has no side effects.
+ */
 public final class StreamingStandbys {
 
     private StreamingStandbys() {}
 
-    /** All of them. */
+    /** Returns all standbys that stream from the sealed primary through this epoch's slot. */
     public static SortedSet<String> of(ClusterSpec spec, Topology topology, Evidence evidence) {
         SortedSet<String> following = new TreeSet<>();
         for (ClusterSpec.Node node : spec.nodes()) {
@@ -23,7 +26,10 @@ public final class StreamingStandbys {
         return following;
     }
 
-    /** Which standbys stream, where others name the slots. */
+    /**
+     * Returns the standbys that stream through any slot, for clusters whose slots pgbaton does not
+     * name.
+     */
     public static SortedSet<String> ofAnySlot(ClusterSpec spec, Evidence evidence) {
         SortedSet<String> streaming = new TreeSet<>();
         for (ClusterSpec.Node node : spec.nodes()) {
@@ -36,8 +42,9 @@ public final class StreamingStandbys {
     }
 
     /**
-     * Whether a standby that does not follow is one that has to be sent to the primary. One whose
-     * receiver the monitor may not read may well follow.
+     * Returns whether a node that is not known to follow the primary is a standby that must be
+     * repointed. A standby whose walreceiver status the monitor may not read is excluded, because
+     * it may be following.
      */
     public static boolean astray(NodeState state) {
         NodeState.Receiver receiver = state.receiver();
@@ -46,8 +53,8 @@ public final class StreamingStandbys {
     }
 
     /**
-     * Whether a node is one of them: by its slot, which this epoch's primary alone has (I13), and
-     * by the address that the cluster file has now.
+     * Returns whether a node streams from the sealed primary. The node must use this epoch's slot,
+     * which only that primary has (I13), and the primary's current address in the cluster file.
      */
     public static boolean follows(
             ClusterSpec spec, Topology topology, String node, NodeState state) {

@@ -9,23 +9,24 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Who takes over in a planned switchover: the node that was asked for, or nobody. Pure.
+ * Chooses the new primary of a planned switchover: the requested node, or none. Has no side
+ * effects.
  *
- * <p>The rules are those of {@link CandidateChoice} (I3, I5), and the node must have all that the
- * old primary had flushed when its fence was proven [H6]: whatever was acknowledged is at or before
- * that.
+ * <p>The rules of {@link CandidateChoice} apply (I3, I5). In addition, the node must have all WAL
+ * that the old primary had flushed when its fence was proven [H6], because every acknowledged
+ * commit is at or before that position.
  */
 public final class SwitchoverChoice {
 
     private SwitchoverChoice() {}
 
     /**
-     * Chooses.
+     * Chooses the requested node, or refuses the switchover.
      *
-     * @param wanted the node that was asked for
-     * @param flushed what the old primary had flushed at its standstill
-     * @param rules every rule that counts ({@link Quorum#rules})
-     * @param nInForce n of the sealed rule
+     * @param wanted the requested node
+     * @param flushed the old primary's flush position after its writes were stopped
+     * @param rules every quorum rule that must be satisfied ({@link Quorum#rules})
+     * @param nInForce the number of acknowledgements that the sealed rule requires
      */
     public static CandidateChoice.Outcome choose(
             ClusterSpec spec,

@@ -7,19 +7,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What nodes have promised to deciders that the store has nothing of: it was lost, or put back from
- * an older copy, and others may have decided since. A promise never goes down (I12), so what was
- * seen once is held for as long as the same decider looks. Used by one thread.
+ * Detects promises on the nodes that etcd cannot account for. They show that etcd has lost data or
+ * was restored from an older copy, and that other deciders may have acted since. A promise never
+ * decreases (I12), so each one that was seen is remembered for the lifetime of this object. Not
+ * thread-safe.
  */
 public final class UnknownPromises {
 
     private final Map<String, Promise> seen = new TreeMap<>();
 
     /**
-     * Looks again.
+     * Records the nodes' current promises, and returns those that etcd cannot account for.
      *
-     * @param newest the highest promise that can have been made to a decider of this store
-     * @return node to what it has promised above that
+     * @param newest the highest promise that can have been made to a decider of this etcd
+     * @return the promise of each node that has a higher one
      */
     public SortedMap<String, Promise> above(Promise newest, ClusterSpec spec, Evidence evidence) {
         for (ClusterSpec.Node node : spec.nodes()) {

@@ -18,21 +18,23 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What follows from the logs of R where candidates of given-up epochs stand on record
- * (docs/failover.md, "Re-adoption"). Pure.
+ * Determines what the WAL of the revoked voters (R) proves when abandoned epochs have recorded
+ * candidates (docs/failover.md, "Re-adoption"). Has no side effects.
  *
- * @param topology what is sealed
- * @param epochs every epoch on record
+ * @param topology the sealed topology
+ * @param epochs all recorded epochs
  */
 public record Unsealed(Topology topology, Collection<EpochRecord> epochs) {
 
     /**
-     * The rules that count for I3 [H4]. A log with the marker of an unsealed candidate descends
-     * from its promotion, so it has all that was acknowledged before; that candidate was chosen by
-     * enough. So only the rules from its epoch on are asked for, if R is enough for those and the
-     * furthest of their voters has that marker. All of them else.
+     * Returns the quorum rules that R must satisfy for I3 [H4]. Normally these are all rules. But
+     * WAL that contains an unsealed candidate's marker descends from that candidate's promotion,
+     * and so has every commit that was acknowledged before, because the candidate was chosen from
+     * enough voters. Only the rules from that epoch on are therefore required, provided that R
+     * satisfies them and the furthest of their voters has that marker.
      *
-     * <p>Not where somebody ordered that epoch: he may have stood for voters that proved nothing.
+     * <p>This does not apply to an epoch that an operator forced, because the operator may have
+     * waived voters that proved nothing.
      */
     public List<DurabilityRule> rules(Collection<Revoked> revoked) {
         List<DurabilityRule> all = Quorum.rules(topology, epochs);
@@ -82,24 +84,27 @@ public record Unsealed(Topology topology, Collection<EpochRecord> epochs) {
     }
 
     /**
-     * Whether the sealed primary has all that was ever acknowledged, as far as candidates go, and
-     * can go on without them.
+     * Returns whether the sealed primary may be re-adopted: no candidate has an acknowledged commit
+     * that it lacks, and it can continue without the candidates. The first part holds in either of
+     * these cases:
      *
      * <ul>
-     *   <li>There is none that may have acknowledged anything; or the newest of them is this node
-     *       itself, to which the role was being given back.
-     *   <li>Or none has, or ever will [H2]: R meets the rule of each, and nobody of R has a
-     *       promotion in its log. Whoever was promoted has left the sealed timeline, and so has
-     *       whoever followed. A node that took the role back has not, so its record is never proven
-     *       void. And every other node was heard.
+     *   <li>No candidate may have acknowledged a commit, or the newest one that may have is the
+     *       sealed primary itself, in an unfinished re-adoption.
+     *   <li>No candidate has acknowledged a commit or ever will [H2]: R satisfies each candidate's
+     *       quorum rule, no node in R has a promotion in its WAL, and all nodes other than the
+     *       candidates and the sealed primary are in R. A promoted node has left the sealed
+     *       timeline, and so has every node that followed it. A re-adopted node has not, so a
+     *       re-adoption is never proven void.
      * </ul>
      *
-     * <p>The rule in force has to do without the candidates: they may come back as they were
-     * chosen. But for those who never can [H7]: they are rebuilt before the seal.
+     * <p>The current quorum rule must be satisfiable without the candidates, because they may come
+     * back in the state in which they were chosen. Candidates that were killed in mid-promotion are
+     * the exception [H7]: they never can, and are rebuilt before the seal.
      *
-     * @param nodes all that are declared
-     * @param standing who runs as a primary on the sealed timeline: the old one, and candidates
-     *     that were killed in mid-promotion, and started [T10]
+     * @param nodes all declared nodes
+     * @param standing the nodes that run as a primary on the sealed timeline: the old primary, and
+     *     candidates that were restarted after being killed in mid-promotion [T10]
      */
     public boolean leaveAllTo(
             String oldPrimary,
@@ -132,9 +137,10 @@ public record Unsealed(Topology topology, Collection<EpochRecord> epochs) {
     }
 
     /**
-     * Whether nobody may have followed a candidate unheard. Enough of its voters prove that it
-     * acknowledged nothing; yet a follower with its marker that comes back later would sort above
-     * those who acknowledged what the old primary wrote before its own new marker.
+     * Returns whether every node except the old primary and the candidates was revoked, so that
+     * none can have followed a candidate unnoticed. Enough of a candidate's voters prove that it
+     * acknowledged nothing. But a follower with its marker could return later, and would sort above
+     * the nodes that acknowledged the old primary's commits before its new marker.
      */
     private static boolean heardAll(
             String oldPrimary,
@@ -159,7 +165,10 @@ public record Unsealed(Topology topology, Collection<EpochRecord> epochs) {
                 && ended.candidate() == null;
     }
 
-    /** An old primary that still runs as one has followed no candidate, and will not. */
+    /**
+     * Returns whether the candidates are proven to have acknowledged nothing. An old primary that
+     * still runs as a primary counts as revoked, because it has followed no candidate and will not.
+     */
     private boolean isVoid(
             String oldPrimary,
             List<EpochRecord> records,
@@ -183,14 +192,17 @@ public record Unsealed(Topology topology, Collection<EpochRecord> epochs) {
                                 one -> one.position().history().timeline() <= topology.timeline());
     }
 
-    /** Who may go on in another epoch if it was promoted [H3], the newest first. */
+    /**
+     * Returns the candidates that may continue in a new epoch if they were promoted [H3], newest
+     * first.
+     */
     public List<Journal.Candidate> candidates() {
         return EpochRecord.mayGoOn(epochs, topology.epoch());
     }
 
     /**
-     * The rule under which a promoted candidate is tried again [H3]: all that may be voters besides
-     * those of the rule, and as many of them.
+     * Returns the quorum rule with which a promoted candidate is retried [H3]: all other promotable
+     * nodes are added as voters, and the number of acknowledgements is unchanged.
      */
     public static DurabilityRule widened(ClusterSpec spec, DurabilityRule rule, Epoch epoch) {
         SortedSet<String> voters = new TreeSet<>(rule.voters());

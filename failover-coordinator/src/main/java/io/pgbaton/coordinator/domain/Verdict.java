@@ -4,61 +4,75 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What the evidence says about a primary. Only a verdict that {@link #convicts} may move the role.
+ * The diagnosis of a primary, derived from the evidence. Only a verdict that {@link #convicts} the
+ * primary can start a failover directly.
  */
 public sealed interface Verdict {
 
-    /** It answers a majority, and the voters hear it. */
+    /** The primary responds, and no vantage with a fresh observation fails to reach it. */
     record Healthy() implements Verdict {}
 
-    /** Some vantage was refused; nothing is proven yet. */
+    /** A connection from at least one vantage was refused, but no failure is proven yet. */
     record Suspected(List<String> vantages) implements Verdict {}
 
-    /** Some vantages cannot reach it, but voters vouch for it, or too few vantages miss it. */
+    /**
+     * Some vantages cannot reach the primary, but voters still stream from it or other vantages
+     * reach it.
+     */
     record UnreachableFrom(List<String> vantages) implements Verdict {}
 
-    /** A majority was refused twice, and too few voters hear it to acknowledge a commit. */
+    /**
+     * A majority of vantages had their connections refused twice, and too few voters are connected
+     * to the primary to acknowledge a commit.
+     */
     record Dead() implements Verdict {}
 
     /**
-     * A majority hears nothing for the time of {@code failover.silence}, and the voters neither.
+     * A majority of vantages has had no response for {@code failover.silence}, and the voters have
+     * lost their connection to the primary.
      */
     record Silent() implements Verdict {}
 
-    /** It says that it starts, stops or recovers (57P03): it has its grace to come back. */
+    /**
+     * The primary reports that it is starting up, shutting down or recovering (SQLSTATE 57P03), and
+     * its grace period has not expired.
+     */
     record Restarting() implements Verdict {}
 
     /**
-     * It answers, and no commit goes through. Convicts only after the voters were made to dial
-     * afresh in vain ({@link Redialing}).
+     * The primary responds, but no commit completes. It is convicted only if making the voters
+     * reconnect does not help ({@link Redialing}).
      *
-     * @param lasted for how long, by the vantages' and by the voters' word
+     * @param lasted the duration of the stall, according to both the vantages and the voters
      */
     record Stuck(Duration lasted) implements Verdict {}
 
-    /** It answers, and its server has no room to write to (53100). */
+    /** The primary responds, but is out of disk space (SQLSTATE 53100). */
     record DiskFull() implements Verdict {}
 
-    /** It answers, and refuses to write (25006). */
+    /** The primary responds, but rejects writes (SQLSTATE 25006). */
     record ReadOnly() implements Verdict {}
 
     /**
-     * It answers over connections that stand, and nobody new gets in.
+     * The primary responds on existing connections, but accepts no new ones.
      *
-     * @param why what those are told who try
+     * @param why the error that a new login gets
      */
     record NoLogins(String why) implements Verdict {}
 
-    /** Two nodes take writes. */
+    /** Two or more nodes accept writes. */
     record SplitBrain(List<String> writable) implements Verdict {}
 
-    /** An old primary is back and takes writes, on a timeline before the primary's. */
+    /**
+     * An old primary is running again and accepts writes, on an earlier timeline than the current
+     * primary's.
+     */
     record Zombie(List<String> nodes) implements Verdict {}
 
-    /** Anything else: told, never acted on. */
+    /** No other verdict applies. This verdict is reported, but never acted on. */
     record Inconclusive(String why) implements Verdict {}
 
-    /** The name that events, metrics and the documentation use. */
+    /** Returns the verdict's name in events, metrics and the documentation. */
     default String label() {
         return switch (this) {
             case Healthy h -> "healthy";
@@ -77,7 +91,10 @@ public sealed interface Verdict {
         };
     }
 
-    /** Whether the primary serves, so that the cluster around it is kept in order. */
+    /**
+     * Returns whether the primary is serving clients, so that routine maintenance of the cluster
+     * continues.
+     */
     default boolean serves() {
         return switch (this) {
             case Healthy h -> true;
@@ -89,7 +106,7 @@ public sealed interface Verdict {
         };
     }
 
-    /** Whether a recovery may start on it. */
+    /** Returns whether this verdict alone allows a failover to start. */
     default boolean convicts() {
         return this instanceof Dead || this instanceof Silent;
     }

@@ -4,7 +4,10 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Why there is no promotion. Each has a metric label and an anchor in docs/refusals.md. */
+/**
+ * The reasons why no standby is promoted. Each has a metric label and an anchor in
+ * docs/refusals.md.
+ */
 public enum Veto {
     ON_HOLD("the cluster is held", "pgbaton release"),
     NOT_AUTOMATIC("failover.mode is not automatic", "pgbaton failover --force --reason TEXT"),
@@ -43,20 +46,21 @@ public enum Veto {
         this.command = command;
     }
 
-    /** One clause for people. */
+    /** Returns the reason as one clause for operators. */
     public String text() {
         return text;
     }
 
     /**
-     * What a person runs to have the failover begin; empty where no order can answer it. Where
-     * there is one, a convicted primary waits for nothing but a person: an alert says so.
+     * Returns the command with which an operator can start the failover, or empty if no command
+     * overrides this veto. If there is a command, the failover waits only for the operator, and an
+     * alert says so.
      */
     public Optional<String> command() {
         return Optional.ofNullable(command);
     }
 
-    /** The name in metrics, events and anchors. */
+    /** Returns the veto's name in metrics, events and documentation anchors. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -14,17 +14,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the voters say of the primary through their walreceivers.
+ * Evidence about the primary from the state of the voters' walreceivers.
  *
- * <p>Only a receiver that is connected to that primary speaks for it: one that streams from another
- * standby goes on streaming, keepalives included, however dead the primary is. One that exists and
- * may not be read (the monitor's role lacks a grant) says nothing.
+ * <p>Only a walreceiver that is connected to the primary shows that the primary is alive. One that
+ * streams from another standby keeps streaming, keepalives included, after the primary has died. A
+ * walreceiver whose status the monitor role may not read (a grant is missing) is no evidence either
+ * way.
  *
- * @param cutOff reachable, and no receiver streams, its last message is old by the node's own
- *     clock, or it streams from another node of the cluster
- * @param vouching reachable, and the receiver streams from the primary
- * @param unread reachable, with a receiver that may not be read
- * @param starved whether, under every rule, too few voters are left to acknowledge a commit
+ * @param cutOff the reachable voters that do not stream, whose last message is too old by their own
+ *     clock, or that stream from another node of the cluster
+ * @param vouching the reachable voters that stream from the primary
+ * @param unread the reachable voters whose walreceiver status may not be read
+ * @param starved whether too few voters are left to acknowledge a commit, under every quorum rule
  */
 record VoterEvidence(
         SortedSet<String> cutOff,
@@ -33,7 +34,7 @@ record VoterEvidence(
         boolean starved,
         List<String> lines) {
 
-    /** A receiver whose last message is older hears nothing any more. */
+    /** A walreceiver whose last message is older than this counts as cut off. */
     static final Duration HEARD = Duration.ofSeconds(2);
 
     static VoterEvidence of(ClusterSpec spec, Topology topology, Evidence evidence) {
@@ -59,7 +60,7 @@ record VoterEvidence(
                 vouching.add(voter);
                 lines.add(voter + ": streams");
             } else {
-                // An address that the file does not know may be another name of the primary.
+                // An address that is not in the cluster file may be another name of the primary.
                 Optional<String> other = declared(spec, receiver);
                 other.ifPresent(o -> cutOff.add(voter));
                 lines.add(
@@ -75,8 +76,8 @@ record VoterEvidence(
     }
 
     /**
-     * Whether those that may not be read decide: were they cut off, too few would be left to
-     * acknowledge a commit.
+     * Returns whether the voters with an unreadable status are decisive: if they were cut off, too
+     * few voters would be left to acknowledge a commit.
      */
     boolean blind(Topology topology) {
         SortedSet<String> silent = new TreeSet<>(cutOff);
@@ -98,7 +99,10 @@ record VoterEvidence(
                 && receiver.lastMessageAgeMillis() <= HEARD.toMillis();
     }
 
-    /** By the declared address, or through this epoch's slot, which its primary alone has (I13). */
+    /**
+     * Returns whether a walreceiver streams from the primary: from its declared address, or through
+     * this epoch's slot, which only the primary has (I13).
+     */
     private static boolean fromPrimary(
             ClusterSpec spec, Topology topology, String voter, NodeState.Receiver receiver) {
         return SlotNames.of(topology.epoch(), voter).equals(receiver.slot())
@@ -111,7 +115,7 @@ record VoterEvidence(
                 : receiver.senderHost() + ":" + receiver.senderPort();
     }
 
-    /** The node of the cluster file that listens where this receiver streams from. */
+    /** Returns the node in the cluster file whose address this walreceiver streams from. */
     private static Optional<String> declared(ClusterSpec spec, NodeState.Receiver receiver) {
         return spec.nodes().stream()
                 .filter(node -> node.host().equals(receiver.senderHost()))

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The records of a cluster's epochs, as they were last read, and the changes of them that go into a
- * transaction with something else. Used by one thread.
+ * Provides a cluster's epoch records as last read from etcd, and builds the changes to them that
+ * callers commit together with other changes. Not thread-safe.
  */
 final class EpochRecords {
 
@@ -27,26 +27,26 @@ final class EpochRecords {
         this.keys = keys;
     }
 
-    /** Every epoch on record. */
+    /** Returns all recorded epochs, oldest first. */
     List<EpochRecord> all() {
         return keys.values(Key.epochsPrefix(cluster), EpochRecord.class).stream()
                 .sorted(Comparator.comparing(EpochRecord::epoch))
                 .toList();
     }
 
-    /** The next one: above every one that was ever begun. */
+    /** Returns the next epoch, which is above every epoch that was ever begun. */
     Epoch next() {
         return after.apply(newest());
     }
 
     /**
-     * @param own the first epoch above another that this store's deciders may begin
+     * @param own returns the first epoch above a given one that this site's deciders may begin
      */
     void owning(UnaryOperator<Epoch> own) {
         after = own;
     }
 
-    /** The newest that was ever begun. */
+    /** Returns the newest epoch that was ever begun. */
     Epoch newest() {
         Epoch highest =
                 all().stream()
@@ -57,21 +57,24 @@ final class EpochRecords {
         return sealed.compareTo(highest) > 0 ? sealed : highest;
     }
 
-    /** The record of an open journal's epoch that nobody goes on with. */
+    /**
+     * Returns the change that records an open journal's epoch as abandoned, because no decider will
+     * continue it.
+     */
     Change<EpochRecord> left(Journal open) {
         return change(open.left(), EpochRecord.Outcome.ABANDONED);
     }
 
-    /** The record of a journal's epoch as it is now. */
+    /** Returns the change that updates an epoch's record from its journal. */
     Change<EpochRecord> change(Journal journal, EpochRecord.Outcome outcome) {
         return change(journal, outcome, List.of());
     }
 
     /**
-     * The record of a journal's epoch as it is now, with more nodes to reclone; the rule that stood
-     * there stays where the journal has no candidate.
+     * Returns the change that updates an epoch's record from its journal and adds nodes to
+     * re-clone. If the journal has no candidate, the recorded quorum rule is kept.
      *
-     * @param toReclone who may only be recloned from now on (I13)
+     * @param toReclone the nodes that may from now on rejoin only by a re-clone (I13)
      */
     Change<EpochRecord> change(
             Journal journal, EpochRecord.Outcome outcome, Collection<String> toReclone) {

@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one epoch comes after another: one is begun, or given up for the next, each in one fenced
- * transaction (I1, I7) with the request that it answers. Used by one thread.
+ * Begins epochs, and abandons an epoch for the next one. Each change is one fenced etcd transaction
+ * (I1, I7), which also updates the request that caused it. Not thread-safe.
  *
  * @see JournalBook#succession()
  */
@@ -33,34 +33,43 @@ public final class EpochSuccession {
         this.records = records;
     }
 
-    /** A new epoch, above every one that was ever begun; nothing is written yet. */
+    /**
+     * Returns the journal for a new epoch, above every epoch that was ever begun. Writes nothing.
+     */
     public Journal plan(Journal.Kind kind, String oldPrimary, String reason, Instant now) {
         return Journal.begin(records.next(), keys.token(), kind, oldPrimary, reason, now);
     }
 
     /**
-     * Owns the epoch of a plan, in one transaction with changes elsewhere.
+     * Begins a planned epoch, in one transaction with other changes.
      *
-     * @param also of keys that are not this cluster's: nothing begins unless they hold
+     * @param also changes to keys outside this cluster; the epoch begins only if they can be
+     *     committed
      */
     public Journal begin(Journal planned, List<Change<?>> also) {
         return owned(planned, also);
     }
 
-    /** Owns a new epoch for a failover by somebody's order, in one transaction with the order. */
+    /**
+     * Begins a new epoch for a forced failover, and marks the request as running in the same
+     * transaction.
+     */
     public Journal begin(FailoverRequest order, FailoverReport found, Instant now) {
         Journal journal =
                 ordered(plan(Journal.Kind.FAILOVER, found.from(), order.told(), now), order, now);
         return owned(journal, List.of(running(order, journal, found)));
     }
 
-    /** Owns a planned switchover's epoch, in one transaction with the request that it answers. */
+    /**
+     * Begins a planned switchover's epoch, and marks the request as running in the same
+     * transaction.
+     */
     public Journal begin(Journal planned, SwitchoverRequest request, SwitchoverReport preflight) {
         SwitchoverRequest running = request.running(planned.epoch(), preflight);
         return owned(planned, List.of(keys.change(Key.switchover(cluster), running)));
     }
 
-    /** Goes on with an epoch in which nobody was chosen by somebody's order from now on. */
+    /** Continues an open epoch that has no candidate yet as a forced failover. */
     public Journal order(Journal open, FailoverRequest order, FailoverReport found, Instant now) {
         Journal ordered = ordered(open.takenOverBy(keys.token()), order, now);
         keys.commit(journalChange(ordered), running(order, ordered, found));
@@ -72,17 +81,20 @@ public final class EpochSuccession {
     }
 
     /**
-     * Gives an epoch up and owns the next, in one transaction: there is no moment without an open
-     * journal, in which a fenced primary would look healthy or a pool would turn back to it. What
-     * began as a switchover and lost its candidate goes on as a failover.
+     * Abandons an epoch and begins the next in one transaction. There is thus no moment without an
+     * open journal, in which a fenced primary would look healthy or a pool would route back to it.
+     * A switchover that has lost its candidate continues as a failover.
      *
-     * @param toReclone who may have the promotion that is given up in its log (I13)
+     * @param toReclone the nodes whose WAL may contain the abandoned promotion (I13)
      */
     public Journal succeed(Journal given, Instant now, Collection<String> toReclone) {
         return succeed(given, next(given, given.reason(), now), toReclone, List.of());
     }
 
-    /** Gives an epoch up and owns the next by somebody's order, in one transaction with that. */
+    /**
+     * Abandons an epoch and begins the next for a forced failover, and marks the request as running
+     * in the same transaction.
+     */
     public Journal succeed(
             Journal given,
             FailoverRequest order,
@@ -94,11 +106,11 @@ public final class EpochSuccession {
     }
 
     /**
-     * Owns an epoch of a site's choice in the place of whatever is open, in one transaction with
-     * other changes.
+     * Begins an epoch that the two-site logic has chosen, replacing any open journal, in one
+     * transaction with other changes.
      *
-     * @param open is given up; null: nothing is open
-     * @param nodes of this site
+     * @param open the journal to abandon, or null if none is open
+     * @param nodes the nodes of this site
      */
     Journal replace(
             @Nullable Journal open, Journal next, Collection<String> nodes, List<Change<?>> also) {

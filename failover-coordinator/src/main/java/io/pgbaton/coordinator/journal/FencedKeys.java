@@ -20,14 +20,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys below one prefix of the store as they were last read, changed only in transactions that
- * hold while the decider's key has our create revision and the value the revision that was read
- * (I1).
+ * A cached copy of the etcd keys under one prefix, with fenced writes. A transaction commits only
+ * if the decider's key still has this decider's create revision, and each changed key still has the
+ * revision that was read (I1).
  *
- * <p>Keys elsewhere may be written along with them, by the revision that the caller has read.
+ * <p>A transaction may also change keys outside the prefix, conditional on the revision that the
+ * caller has read.
  *
- * <p>A transaction without an answer may have been applied: it is read back before it is sent
- * again. Used by one thread.
+ * <p>A transaction that gets no response may still have been applied, so the keys are read back
+ * before it is retried. Not thread-safe.
  */
 final class FencedKeys {
 
@@ -47,19 +48,24 @@ final class FencedKeys {
         this.guard = guard;
     }
 
-    /** These keys for another thread, which has read nothing yet. */
+    /**
+     * Returns an instance with the same prefix and fence and an empty cache, for use by another
+     * thread.
+     */
     FencedKeys unread() {
         return new FencedKeys(store, prefix, fence, guard);
     }
 
-    /** Reads everything anew, in one revision; without an answer what was read before stays. */
+    /**
+     * Reloads all keys at a single etcd revision. If etcd does not respond, the cache is unchanged.
+     */
     void load() {
         List<Store.RawEntry> read = store.list(prefix).entries();
         entries.clear();
         read.forEach(e -> entries.put(e.path(), e));
     }
 
-    /** The create revision of the decider's key. */
+    /** Returns the fencing token, which is the create revision of the decider's key. */
     long token() {
         return fence.token();
     }
@@ -72,7 +78,7 @@ final class FencedKeys {
         return Optional.ofNullable(entries.get(key.path())).map(e -> parsed(e, key.type()));
     }
 
-    /** The values of all keys that begin so, in no order. */
+    /** Returns the values of all keys that begin with the given prefix, in no particular order. */
     <T> List<T> values(String beginning, Class<T> type) {
         return entries.values().stream()
                 .filter(e -> e.path().startsWith(beginning))
@@ -80,7 +86,10 @@ final class FencedKeys {
                 .toList();
     }
 
-    /** Whether what somebody else read of this key is no newer than what was read here. */
+    /**
+     * Returns whether the cached copy of a key is at least as new as the given one, which was read
+     * elsewhere.
+     */
     boolean knows(Key<?> key, @Nullable Versioned<?> theirs) {
         Store.RawEntry ours = entries.get(key.path());
         return theirs == null
@@ -88,16 +97,19 @@ final class FencedKeys {
                 : ours != null && ours.modRevision() >= theirs.modRevision();
     }
 
-    /** A change of what was read; null deletes. */
+    /**
+     * Returns a change that is conditional on the key's cached revision. A null value deletes the
+     * key.
+     */
     <T> Change<T> change(Key<T> key, @Nullable T value) {
         Store.RawEntry known = entries.get(key.path());
         return new Change<>(key, known == null ? 0 : known.modRevision(), value, 0);
     }
 
     /**
-     * Writes it or (null) deletes it, in a transaction of its own.
+     * Writes a key in its own transaction, or deletes it if the value is null.
      *
-     * @param lease that it is bound to; 0: none
+     * @param lease the lease to attach the key to, or 0 for none
      */
     <T> void put(Key<T> key, @Nullable T value, long lease) {
         if (value == null && !has(key)) {
@@ -106,7 +118,10 @@ final class FencedKeys {
         commit(change(key, value).leased(lease));
     }
 
-    /** Rounds are many and changes few: each value is parsed once. */
+    /**
+     * Returns an entry's parsed value. Each revision is parsed only once, because values are read
+     * far more often than they change.
+     */
     private <T> T parsed(Store.RawEntry entry, Class<T> type) {
         Versioned<?> known = parsed.get(entry.path());
         if (known == null
@@ -119,10 +134,11 @@ final class FencedKeys {
     }
 
     /**
-     * Makes all of these changes, once.
+     * Commits all changes in one transaction, at most once.
      *
-     * @throws StepGuard.LeadershipLost if the lease is too short for it, or somebody else decided
-     * @throws StoreUnavailable if the store never answered
+     * @throws StepGuard.LeadershipLost if too little time is left on the lease, or another writer
+     *     has changed the keys or become the decider
+     * @throws StoreUnavailable if etcd responded to none of the attempts
      */
     void commit(Change<?>... changes) {
         for (int attempt = 1; ; attempt++) {
@@ -152,7 +168,10 @@ final class FencedKeys {
         }
     }
 
-    /** Reads back what an unanswered transaction may have done; retried while the lease lasts. */
+    /**
+     * Reloads the keys and returns whether they reflect the changes, to find out whether an
+     * unanswered transaction was applied. Retries while the lease lasts.
+     */
     private boolean applied(Change<?>... changes) {
         while (true) {
             guard.check(Duration.ZERO);
@@ -176,7 +195,10 @@ final class FencedKeys {
         return true;
     }
 
-    /** Those that are read back; a transaction holds whole or not at all. */
+    /**
+     * Returns the changes under this prefix. Reading these back is sufficient, because a
+     * transaction is atomic.
+     */
     private List<Change<?>> ours(Change<?>... changes) {
         return Arrays.stream(changes)
                 .filter(change -> change.key().path().startsWith(prefix))

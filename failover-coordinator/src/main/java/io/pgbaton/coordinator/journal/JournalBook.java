@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decider's hand on the store: topology, journal and epochs of one cluster, each decision one
- * fenced transaction (I1). Used by one thread.
+ * Stores the topology, journal and epochs of one cluster in etcd. Each decision is one fenced
+ * transaction (I1). Not thread-safe.
  *
  * @see FencedKeys
  */
@@ -54,17 +54,17 @@ public final class JournalBook {
         this.site = new SiteBook(cluster, keys, records, succession);
     }
 
-    /** One of the same term for another thread, which has read nothing yet. */
+    /** Returns a book for the same term with an empty cache, for use by another thread. */
     public JournalBook another() {
         return new JournalBook(cluster, keys.unread());
     }
 
-    /** Reads everything anew, in one revision. */
+    /** Reloads all of the cluster's keys at a single etcd revision. */
     public void load() {
         keys.load();
     }
 
-    /** The fencing token, which also goes into promises. */
+    /** Returns the decider's fencing token, which is also part of its promises. */
     public long token() {
         return keys.token();
     }
@@ -73,52 +73,54 @@ public final class JournalBook {
         return keys.value(Key.topology(cluster));
     }
 
-    /** The journal of a recovery that is not over. */
+    /** Returns the journal of the recovery in progress, or empty if there is none. */
     public Optional<Journal> open() {
         return keys.value(Key.recovery(cluster)).filter(j -> !j.phase().terminal());
     }
 
     /**
-     * The highest promise that a node can have made to any decider of this store: tokens rise from
-     * term to term, and nothing is promised of an epoch before that is on record.
+     * Returns the highest promise that a node can have made to any decider of this etcd. Tokens
+     * increase from term to term, and an epoch is recorded before any node promises it.
      */
     public Promise newest() {
         return new Promise(records.newest(), token());
     }
 
-    /** Every epoch on record. */
+    /** Returns all recorded epochs, oldest first. */
     public List<EpochRecord> epochs() {
         return records.all();
     }
 
-    /** How an epoch is begun, and given up for the next. */
+    /** Returns the operations that begin and abandon epochs. */
     public EpochSuccession succession() {
         return succession;
     }
 
-    /** What people ask for, and what became of it. */
+    /** Returns the operators' requests and their results. */
     public Requests requests() {
         return requests;
     }
 
-    /** What is decided of two sites. */
+    /** Returns the stored state of a two-site cluster. */
     public SiteBook site() {
         return site;
     }
 
-    /** From now on only epochs are begun that belong to this file's site, if it has one. */
+    /**
+     * Restricts new epochs to those that belong to this cluster file's site, if it declares one.
+     */
     public void under(ClusterSpec spec) {
         records.owning(spec::epochAfter);
     }
 
-    /** What is told through the store. */
+    /** Returns the status information that the decider publishes through etcd. */
     public Notices notices() {
         return notices;
     }
 
     /**
-     * A node is on the line of the sealed epoch, which its data prove: neither that epoch nor one
-     * before stands against it any more (I13).
+     * Removes a node from the re-clone lists of the sealed epoch and all earlier ones (I13). Call
+     * this method once the node's data is proven to be in the sealed epoch's WAL history.
      */
     public void recloned(String node) {
         Epoch sealed = topology().map(Topology::epoch).orElse(Epoch.NONE);
@@ -129,7 +131,10 @@ public final class JournalBook {
         }
     }
 
-    /** These have left the line of an epoch, sealed or not: they may only be recloned (I13). */
+    /**
+     * Records that these nodes have diverged from the WAL history of an epoch, sealed or not, and
+     * may rejoin only by a re-clone (I13).
+     */
     public void toReclone(Epoch epoch, Collection<String> nodes) {
         if (nodes.isEmpty()) {
             return;
@@ -140,7 +145,7 @@ public final class JournalBook {
                 .ifPresent(record -> keys.commit(change(key, record.toReclone(nodes))));
     }
 
-    /** Takes the open journal into our hands, or finds it there. */
+    /** Writes this decider's token into the open journal, unless the journal already has it. */
     public Journal takeOver(Journal open) {
         if (open.token() == token()) {
             return open;
@@ -148,7 +153,7 @@ public final class JournalBook {
         return write(open.takenOverBy(token()));
     }
 
-    /** Writes the journal before the actions that its phase names (I10). */
+    /** Writes the journal. Call this method before the actions of the journal's phase (I10). */
     public Journal write(Journal journal) {
         EpochRecord.Outcome outcome =
                 journal.phase() == RecoveryPhase.ABANDONED
@@ -167,8 +172,8 @@ public final class JournalBook {
     }
 
     /**
-     * The old primary is to take the role back although a candidate stands on record: its rule
-     * counts as any candidate's from now on (I3), until the epoch is sealed.
+     * Records that the old primary is being re-adopted although an earlier candidate is on record.
+     * From now on and until the epoch is sealed, its quorum rule counts like any candidate's (I3).
      */
     public Journal readopt(Journal journal, DurabilityRule rule) {
         Journal readopting = journal.in(RecoveryPhase.READOPTING);
@@ -179,9 +184,9 @@ public final class JournalBook {
     }
 
     /**
-     * Step 9, the decision itself: the topology of this epoch, the journal done, the epoch sealed,
-     * no suspicion left, and the hold that keeps a second automatic failover away. A hold that
-     * lasts longer, which somebody wrote meanwhile, stays.
+     * Seals an epoch (step 9), which makes the decision final. One transaction writes the epoch's
+     * topology, the finished journal, the epoch's record, and the hold that prevents a second
+     * automatic failover. An existing hold that lasts longer is kept.
      */
     public void seal(
             Topology topology, Journal journal, EpochRecord.Outcome outcome, @Nullable Hold hold) {
@@ -200,29 +205,32 @@ public final class JournalBook {
                 || (hold.until() != null && known.until().isAfter(hold.until()));
     }
 
-    /** A new topology of the same epoch: a rule that is pending, or is in force now (I2). */
+    /**
+     * Writes a new topology within the same epoch, when a quorum rule becomes pending or takes
+     * effect (I2).
+     */
     public void write(Topology topology) {
         keys.commit(change(Key.topology(cluster), topology));
     }
 
-    /** The nodes of a cluster whose file does not list them. */
+    /** Stores the nodes of a cluster whose cluster file does not list them. */
     public void members(List<ClusterSpec.Node> nodes) {
         keys.put(Key.members(cluster), new Members(nodes), 0);
     }
 
     /**
-     * Adoption: the first topology there is, or the first after the store has lost others. What it
-     * has of a recovery, and the consent that this rests on, is over.
+     * Writes the topology of an adoption: the cluster's first one, or the first after etcd has lost
+     * data. Also deletes any journal, the operator's consent and the key {@code put-back}.
      */
     public void adopt(Topology topology) {
         adopt(topology, List.of(), List.of());
     }
 
     /**
-     * Adoption with restored data, which ends the order for them; nothing is written where that was
-     * taken back before.
+     * Adopts the cluster after an in-place restore, and completes the restore request in the same
+     * transaction. Nothing is written if the request was canceled in the meantime.
      *
-     * @param without the nodes that have older data still: they may only be recloned
+     * @param without the nodes that still have the old data, and may rejoin only by a re-clone
      */
     public void restored(Topology topology, Restoration order, Collection<String> without) {
         Restoration done =
@@ -251,12 +259,12 @@ public final class JournalBook {
     }
 
     /**
-     * The sides of a major upgrade change places: another cluster file and its topology take the
-     * place of those in force, and the next epoch is open, in which its primary takes the writes.
-     * Clients wait until that is sealed.
+     * Switches a major upgrade to its other side. One transaction replaces the cluster file and the
+     * topology, and opens the next epoch, in which the new primary is opened for writes. Clients
+     * wait until that epoch is sealed.
      *
-     * @param file the changes of the cluster file
-     * @return the journal of that epoch
+     * @param file the changes to the cluster file
+     * @return the journal of the new epoch
      */
     public Journal exchange(Topology topology, MajorUpgrade order, List<Change<?>> file) {
         Journal opening =
@@ -288,8 +296,10 @@ public final class JournalBook {
     }
 
     /**
-     * @throws IllegalStateException when the epoch cannot come to this phase any more from what
-     *     stands in the store, whatever it may follow in the caller's hands
+     * Returns the change that writes the journal.
+     *
+     * @throws IllegalStateException if the phase stored in etcd cannot lead to this phase, whatever
+     *     the caller's copy of the journal allows
      */
     private Change<Journal> journalChange(Journal journal) {
         keys.value(Key.recovery(cluster))

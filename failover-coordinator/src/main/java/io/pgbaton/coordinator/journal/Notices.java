@@ -9,8 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the decider tells through the store: why it does nothing, what it holds of the primary, whom
- * it suspects. Nothing is decided by it; each is one fenced transaction (I1). Used by one thread.
+ * The status information that the decider publishes through etcd: the current refusal, the verdict,
+ * the outlook and the suspicion. No decision depends on these keys. Each write is one fenced
+ * transaction (I1). Not thread-safe.
  *
  * @see JournalBook#notices()
  */
@@ -24,37 +25,41 @@ public final class Notices {
         this.keys = keys;
     }
 
-    /** Why nothing is done, as it was told last. */
+    /** Returns the stored refusal, which explains why no action is taken. */
     public Optional<Refusal> refusal() {
         return keys.value(Key.refusal(cluster));
     }
 
-    /** Says why nothing is done, or (null) that nothing stands against it any more. */
+    /** Stores the refusal, or deletes it if the argument is null. */
     public void refusal(@Nullable Refusal refusal) {
         keys.put(Key.refusal(cluster), refusal, 0);
     }
 
-    /** What was last held of a primary that is not healthy. */
+    /** Returns the stored verdict, which exists only for a primary that is not healthy. */
     public Optional<StandingVerdict> verdict() {
         return keys.value(Key.verdict(cluster));
     }
 
-    /** Says what is held of the primary, or (null) that it is healthy. */
+    /**
+     * Stores the verdict on the primary. Null deletes it, which means that the primary is healthy.
+     */
     public void verdict(@Nullable StandingVerdict verdict) {
         keys.put(Key.verdict(cluster), verdict, 0);
     }
 
-    /** What would come of it if one part more were lost, as it was told last. */
+    /** Returns the stored outlook: what would happen if one more component failed. */
     public Optional<Outlook> outlook() {
         return keys.value(Key.outlook(cluster));
     }
 
-    /** Says what would come of it if one part more were lost. */
+    /** Stores the outlook: what would happen if one more component failed. */
     public void outlook(Outlook outlook) {
         keys.put(Key.outlook(cluster), outlook, 0);
     }
 
-    /** Writes or (null) deletes the suspicion, bound to the decider's lease. */
+    /**
+     * Writes the suspicion, attached to the decider's lease, or deletes it if the argument is null.
+     */
     public void suspicion(@Nullable Suspicion suspicion, long lease) {
         keys.put(Key.suspicion(cluster), suspicion, lease);
     }

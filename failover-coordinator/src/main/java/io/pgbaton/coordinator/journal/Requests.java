@@ -22,8 +22,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What people ask of the decider, by hand or by policy, and what it answers: hold, switchover,
- * failover, rolling restart. Each answer is one fenced transaction (I1). Used by one thread.
+ * Reads the requests that operators or policies make to the decider (hold, switchover, failover,
+ * rolling restart and others), and writes their results. Each write is one fenced transaction (I1).
+ * Not thread-safe.
  *
  * @see JournalBook#requests()
  */
@@ -37,7 +38,7 @@ public final class Requests {
         this.keys = keys;
     }
 
-    /** Why no new recovery begins, and until when. */
+    /** Returns the stored hold, which says why and until when no new recovery may begin. */
     public Optional<Hold> hold() {
         return keys.value(Key.hold(cluster));
     }
@@ -46,71 +47,81 @@ public final class Requests {
         return hold().filter(known -> known.inForce(now));
     }
 
-    /** The newest switchover that somebody asked for, with what became of it. */
+    /** Returns the latest switchover request, with its result. */
     public Optional<SwitchoverRequest> switchover() {
         return keys.value(Key.switchover(cluster));
     }
 
-    /** The newest failover that somebody ordered by hand, with what became of it. */
+    /** Returns the latest request for a forced failover, with its result. */
     public Optional<FailoverRequest> failover() {
         return keys.value(Key.failover(cluster));
     }
 
-    /** The newest rolling restart that somebody asked for, with how far it is. */
+    /** Returns the latest request for a rolling restart, with its progress. */
     public Optional<RestartRequest> restart() {
         return keys.value(Key.restart(cluster));
     }
 
-    /** The newest order that the cluster goes back in time, with what became of it. */
+    /** Returns the latest request for an in-place restore (PITR), with its result. */
     public Optional<Restoration> restoration() {
         return keys.value(Key.restoration(cluster));
     }
 
-    /** What the nodes have told of such an order, by their names. */
+    /** Returns the progress that each node has reported for an in-place restore, by node name. */
     public Map<String, RestoredNode> restored(Restoration order) {
         return keys.values(Key.restoredPrefix(cluster), RestoredNode.class).stream()
                 .filter(its -> its.order().equals(order.id()))
                 .collect(Collectors.toMap(RestoredNode::node, Function.identity()));
     }
 
-    /** The present passwords of pgbaton's roles, as long as such an order runs. */
+    /**
+     * Returns the current password hashes of pgbaton's roles, which are stored only during an
+     * in-place restore.
+     */
     public Optional<RoleSecrets> roleSecrets() {
         return keys.value(Key.roleSecrets(cluster));
     }
 
-    /** Writes them down, or (null) forgets them. */
+    /** Stores the password hashes of pgbaton's roles, or deletes them if the argument is null. */
     public void roleSecrets(@Nullable RoleSecrets secrets) {
         keys.put(Key.roleSecrets(cluster), secrets, 0);
     }
 
-    /** The newest order that the cluster gets another major version, with what became of it. */
+    /** Returns the latest request for a major upgrade, with its result. */
     public Optional<MajorUpgrade> majorUpgrade() {
         return keys.value(Key.majorUpgrade(cluster));
     }
 
-    /** What the nodes have told of such an order, by their names. */
+    /** Returns the progress that each node has reported for a major upgrade, by node name. */
     public Map<String, UpgradedNode> upgraded(MajorUpgrade order) {
         return keys.values(Key.upgradedPrefix(cluster), UpgradedNode.class).stream()
                 .filter(its -> its.order().equals(order.id()))
                 .collect(Collectors.toMap(UpgradedNode::node, Function.identity()));
     }
 
-    /** Writes down how far a major upgrade is. */
+    /** Stores the progress of a major upgrade. */
     public void answer(MajorUpgrade order) {
         keys.commit(keys.change(Key.majorUpgrade(cluster), order));
     }
 
-    /** A person's consent to continue from the nodes' own records. */
+    /**
+     * Returns an operator's consent to continue from the nodes' own records after etcd has lost
+     * data.
+     */
     public Optional<Consent> consent() {
         return keys.value(Key.consent(cluster));
     }
 
-    /** That these keys were put back from a file, and are not to be trusted yet. */
+    /**
+     * Returns the flag that the cluster's keys are from an older copy and cannot be trusted yet.
+     */
     public Optional<PutBack> putBack() {
         return keys.value(Key.putBack(cluster));
     }
 
-    /** Whether what people may change is here as that view has it. */
+    /**
+     * Returns whether the cached hold and requests are at least as new as those in the given view.
+     */
     public boolean knows(ClusterView view) {
         return keys.knows(Key.hold(cluster), view.hold())
                 && keys.knows(Key.switchover(cluster), view.switchover())
@@ -121,36 +132,37 @@ public final class Requests {
                 && keys.knows(Key.siteTake(cluster), view.siteTake());
     }
 
-    /** Holds the cluster, or (null) lets it go. */
+    /** Puts the cluster on hold, or releases it if the argument is null. */
     public void hold(@Nullable Hold hold) {
         keys.put(Key.hold(cluster), hold, 0);
     }
 
     /**
-     * Asks for a switchover by policy.
+     * Requests a switchover on behalf of a policy in the cluster file.
      *
-     * @param counted of the fleet's ledger: nothing is asked for unless it holds
+     * @param counted the change that counts the switchover in the fleet budget; the request is
+     *     written only together with it
      */
     public void ask(SwitchoverRequest request, Change<?> counted) {
         keys.commit(keys.change(Key.switchover(cluster), request), counted);
     }
 
-    /** Answers a switchover that was asked for. */
+    /** Stores the status or result of a switchover request. */
     public void answer(SwitchoverRequest request) {
         keys.commit(keys.change(Key.switchover(cluster), request));
     }
 
-    /** Answers a failover that was ordered. */
+    /** Stores the status or result of a forced failover request. */
     public void answer(FailoverRequest order) {
         keys.commit(keys.change(Key.failover(cluster), order));
     }
 
-    /** Writes down how far a rolling restart is. */
+    /** Stores the progress of a rolling restart. */
     public void answer(RestartRequest request) {
         keys.commit(keys.change(Key.restart(cluster), request));
     }
 
-    /** Writes down what a restoration waits for, or how it ended. */
+    /** Stores what an in-place restore is waiting for, or its result. */
     public void answer(Restoration order) {
         keys.commit(keys.change(Key.restoration(cluster), order));
     }

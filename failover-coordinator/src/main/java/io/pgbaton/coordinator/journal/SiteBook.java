@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decider's hand on what the store has of two sites; each change is one fenced transaction
- * (I1). Used by one thread.
+ * Stores the state of a two-site cluster in this site's etcd. Each change is one fenced transaction
+ * (I1). Not thread-safe.
  *
  * @see JournalBook#site()
  */
@@ -36,12 +36,15 @@ public final class SiteBook {
         this.succession = succession;
     }
 
-    /** What was found out; empty before this site has served or followed beside another. */
+    /**
+     * Returns this site's stored state, or empty if the site has never been active or standby in a
+     * two-site cluster.
+     */
     public Optional<SiteRecord> record() {
         return keys.value(Key.site(cluster));
     }
 
-    /** Changes it; nothing is written where it stays the same. */
+    /** Updates this site's stored state. Writes nothing if the state is unchanged. */
     public void record(UnaryOperator<SiteRecord> change) {
         SiteRecord next = change.apply(record().orElse(SiteRecord.NONE));
         if (record().filter(next::equals).isEmpty()) {
@@ -49,7 +52,7 @@ public final class SiteBook {
         }
     }
 
-    /** The newest order that this site is to serve, with what became of it. */
+    /** Returns the latest request to make this site active, with its result. */
     public Optional<SiteTake> order() {
         return keys.value(Key.siteTake(cluster));
     }
@@ -58,7 +61,7 @@ public final class SiteBook {
         keys.put(Key.siteTake(cluster), order, 0);
     }
 
-    /** What people were told last. */
+    /** Returns the latest stored status report on both sites. */
     public Optional<SiteReport> report() {
         return keys.value(Key.siteReport(cluster));
     }
@@ -67,7 +70,7 @@ public final class SiteBook {
         keys.put(Key.siteReport(cluster), report, 0);
     }
 
-    /** How nodes came back, the oldest first. */
+    /** Returns the records of how nodes rejoined, oldest first. */
     public List<Rejoin> rejoins() {
         return keys.values(Key.rejoinsPrefix(cluster), Rejoin.class).stream()
                 .sorted(Comparator.comparing(Rejoin::at))
@@ -75,8 +78,9 @@ public final class SiteBook {
     }
 
     /**
-     * Takes the other site's topology for the one in force: pools lead there, and nodes start by
-     * it. Whatever this site had begun, found or was told of its own primary is over.
+     * Makes the other site's topology the current one, so that the pools route to its primary and
+     * the nodes start according to it. Abandons any open journal, and deletes this site's status
+     * keys about its own primary.
      */
     public void follow(Topology theirs, SiteRecord record) {
         List<Change<?>> changes = new ArrayList<>();
@@ -99,10 +103,10 @@ public final class SiteBook {
     }
 
     /**
-     * Owns an epoch in the place of whatever is open.
+     * Begins an epoch, replacing any open journal.
      *
-     * @param nodes of this site
-     * @param base the topology that its recovery goes by; null: the one in force
+     * @param nodes the nodes of this site
+     * @param base the topology on which the recovery is based, or null to keep the current one
      */
     public Journal begin(
             Journal next,
@@ -116,7 +120,10 @@ public final class SiteBook {
                 base == null ? List.of() : List.of(keys.change(Key.topology(cluster), base)));
     }
 
-    /** The journal that has waited goes on as a recovery, by this topology. */
+    /**
+     * Turns the journal that was waiting for the baton into a recovery that is based on the given
+     * topology.
+     */
     public Journal take(Journal taking, Topology base) {
         keys.commit(
                 keys.change(Key.recovery(cluster), taking),
@@ -124,7 +131,10 @@ public final class SiteBook {
         return taking;
     }
 
-    /** Ends a journal in which nothing was done but to wait; its epoch stays on record. */
+    /**
+     * Deletes a journal that was only waiting for the baton. Its epoch stays on record as
+     * abandoned.
+     */
     public void stopAwaiting() {
         keys.value(Key.recovery(cluster))
                 .filter(Journal::awaits)

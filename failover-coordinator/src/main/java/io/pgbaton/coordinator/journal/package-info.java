@@ -1,6 +1,7 @@
 /**
- * What a decider keeps in the store: the journal, epochs and topology, and what people ask for.
- * Every write is fenced by its election. Nothing here knows how a role is moved.
+ * The decider's state in etcd: the journal, the epochs, the topology and the operators' requests.
+ * Every write is fenced by the decider's election. This package contains no failover or switchover
+ * logic.
  */
 @NullMarked
 package io.pgbaton.coordinator.journal;

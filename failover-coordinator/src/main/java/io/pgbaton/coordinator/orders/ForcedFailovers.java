@@ -24,9 +24,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves failovers that a person orders: each is checked, then refused or executed, and answered
- * with what became of it. The answer is found anew from the store, so that a successor gives it
- * too.
+ * Handles requests for a forced failover: checks each request, refuses or executes it, and stores
+ * the result. The result is derived from the state in etcd, so that the next decider reports the
+ * same one.
  */
 final class ForcedFailovers {
 
@@ -42,7 +42,7 @@ final class ForcedFailovers {
         this.book = book;
     }
 
-    /** Nothing can be executed: whoever orders is told why. */
+    /** Refuses any waiting request for a forced failover with the given reason. */
     void refuse(Topology topology, String why) {
         book.requests()
                 .failover()
@@ -50,7 +50,10 @@ final class ForcedFailovers {
                 .ifPresent(order -> refuse(order, topology, why, null));
     }
 
-    /** Whether an open journal is any order's: somebody waits, or nobody was chosen yet for him. */
+    /**
+     * Returns whether a forced failover request affects the open journal: the request is waiting,
+     * or it owns that epoch and no candidate has been chosen yet.
+     */
     boolean concern(Journal open) {
         return book.requests()
                 .failover()
@@ -63,10 +66,10 @@ final class ForcedFailovers {
     }
 
     /**
-     * Answers for what was executed, then checks and executes what is asked.
+     * Stores the result of a finished forced failover, or checks and executes a waiting request.
      *
-     * @param open the open journal; null: none
-     * @return how it ended, where one was executed
+     * @param open the open journal, or null
+     * @return the outcome, if a failover was executed
      */
     Optional<Outcome> serve(
             Topology topology, Judgement judgement, Evidence evidence, @Nullable Journal open) {
@@ -88,7 +91,10 @@ final class ForcedFailovers {
         return Optional.empty();
     }
 
-    /** What could not be executed at once rests on what was found then: a primary may be back. */
+    /**
+     * Withdraws a forced failover that could not complete immediately, if a primary that was
+     * assumed to be down may be running again.
+     */
     private void stillTrue(FailoverRequest order, FailoverReport found) {
         List<String> alive =
                 found.objections().stream()

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What people ask for, and the cluster file in their place. Each is answered in the store. */
+/**
+ * Handles the requests of operators, and those that policies in the cluster file make. The result
+ * of each request is stored in etcd.
+ */
 public final class Orders {
 
     private final ForcedFailovers failovers;
@@ -41,17 +44,17 @@ public final class Orders {
         this.switchovers = new Switchovers(decider, context, book, pauses, readiness);
     }
 
-    /** Nothing can begin: whoever asks is told why. */
+    /** Refuses any waiting request for a switchover or a forced failover with the given reason. */
     public void refuse(Topology topology, String why) {
         switchovers.refuse(topology.epoch(), why);
         failovers.refuse(topology, why);
     }
 
     /**
-     * Failovers that were ordered, whatever the verdict. A switchover is refused while a journal is
-     * open.
+     * Handles a request for a forced failover, whatever the verdict. Also refuses any switchover
+     * request while a journal is open.
      *
-     * @return how it ended; empty: none was executed
+     * @return the outcome, or empty if no failover was executed
      */
     public Optional<Outcome> failover(
             Topology topology, Judgement judgement, Evidence evidence, @Nullable Journal open) {
@@ -64,14 +67,17 @@ public final class Orders {
         return failovers.serve(topology, judgement, evidence, open);
     }
 
-    /** The rest, while the primary is not convicted. */
+    /**
+     * Handles rolling restarts and switchovers. Call this method only while the primary is not
+     * convicted.
+     */
     public Optional<Outcome> others(Topology topology, Judgement judgement, Evidence evidence) {
         restarts.serve(topology, judgement, evidence);
         policy.serve(topology, judgement);
         return switchovers.serve(topology, judgement, evidence);
     }
 
-    /** Whether the cluster file wanted a switchover just now, and something stood against it. */
+    /** Returns whether a switchover by policy was due in the last round, but was blocked. */
     public boolean heldBack() {
         return policy.heldBack();
     }

@@ -23,16 +23,16 @@ import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
 /**
- * Asks for a planned switchover away from a primary that answers and cannot write, where the
- * cluster file says so (docs/decisions/0023). It is asked for in the store, as a person would, and
- * served by {@link Switchovers}; what holds automation back holds it back: mode, hold, the time
- * after the last one, the fleet's budget.
+ * Requests a planned switchover away from a primary that responds but cannot write, if the cluster
+ * file has such a policy (docs/decisions/0023). The request is written to etcd like an operator's,
+ * and {@link Switchovers} handles it. The restrictions on automatic failovers apply: the failover
+ * mode, a hold, the time since the last such switchover, and the fleet budget.
  */
 public final class PolicySwitchovers {
 
     private static final Logger LOG = Logger.getLogger(PolicySwitchovers.class);
 
-    /** At least so long after one another, whatever became of the first. */
+    /** The minimum interval between two switchovers by policy, whatever the result of the first. */
     static final Duration REST = Duration.ofMinutes(1);
 
     private final RecoveryContext context;
@@ -43,7 +43,10 @@ public final class PolicySwitchovers {
     private String judged = "";
     private boolean heldBack;
 
-    /** Why none is asked for now, and what spoke against the last one, by the name of the check. */
+    /**
+     * The reason why no switchover is requested now, with the failed checks of the last request by
+     * name.
+     */
     private record Objection(String text, Map<String, String> details) {}
 
     /**
@@ -62,7 +65,10 @@ public final class PolicySwitchovers {
         this.since = new Since(nanos);
     }
 
-    /** No journal is open, and the primary is not convicted. */
+    /**
+     * Requests a switchover if the policy calls for one. Call this method only while no journal is
+     * open and the primary is not convicted.
+     */
     public void serve(Topology topology, Judgement judgement) {
         heldBack = false;
         if (!due(judgement.verdict())) {
@@ -92,12 +98,15 @@ public final class PolicySwitchovers {
                         fleet.count(context.spec().name(), now()));
     }
 
-    /** Whether the policy wanted one the last time, and something stood against it. */
+    /** Returns whether a switchover by policy was due at the last check, but was blocked. */
     boolean heldBack() {
         return heldBack;
     }
 
-    /** Whether the policy wants one: the verdict has stood for as long as silence has to. */
+    /**
+     * Returns whether the policy calls for a switchover: a matching verdict has lasted for {@code
+     * failover.silence}.
+     */
     private boolean due(Verdict verdict) {
         judged = verdict.label();
         Duration lasts = since.lasts(this, judged);
@@ -112,7 +121,10 @@ public final class PolicySwitchovers {
                 && lasts.compareTo(failover.silence()) >= 0;
     }
 
-    /** In the order of {@link Vetoes}. */
+    /**
+     * Returns the first reason not to request a switchover, checked in the same order as in {@link
+     * Vetoes}.
+     */
     private Optional<Objection> objection(Optional<SwitchoverRequest> last) {
         ClusterSpec.Mode mode = context.spec().failover().mode();
         if (mode != ClusterSpec.Mode.AUTOMATIC) {
@@ -128,7 +140,11 @@ public final class PolicySwitchovers {
                                         .flatMap(PolicySwitchovers::against));
     }
 
-    /** One that began disturbed the clients; one that was refused did not. */
+    /**
+     * Returns an objection if the last switchover by policy was too recent. One that began has
+     * disturbed the clients, so the next waits for {@code failover.blockAfter}; one that was
+     * refused has not, so the minimum interval applies.
+     */
     private Optional<Objection> tooSoon(SwitchoverRequest last) {
         Duration block = context.spec().failover().blockAfter();
         Duration rest = last.epoch() == null || block.compareTo(REST) < 0 ? REST : block;

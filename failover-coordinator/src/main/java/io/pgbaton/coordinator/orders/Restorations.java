@@ -29,18 +29,21 @@ import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
- * Serves an order that the cluster goes back in time (docs/failover.md, "Back in time"): has the
- * nodes restarted, before which each gets the restored data, and goes on with those. Nothing else
- * is decided of the cluster meanwhile.
+ * Handles a request for an in-place restore (PITR; docs/failover.md, "Back in time"). Restarts the
+ * nodes, each of which gets the restored data before it starts, and then adopts the cluster with
+ * that data. The decider makes no other decisions about the cluster meanwhile.
  */
 public final class Restorations {
 
     private static final Logger LOG = Logger.getLogger(Restorations.class);
 
-    /** Between two looks at what the nodes have told. */
+    /** The interval between two checks of the nodes' progress reports. */
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
-    /** A node tells what it does each few seconds; one that does not is restarted. */
+    /**
+     * A node that reports no progress for this long is restarted. Nodes normally report every few
+     * seconds.
+     */
     private static final Duration SILENT = Duration.ofSeconds(30);
 
     private static final String ALERT = "restart-needed";
@@ -59,7 +62,10 @@ public final class Restorations {
         this.since = new Since(nanos);
     }
 
-    /** Whether the cluster goes back in time now: nothing else is to be decided. */
+    /**
+     * Returns whether an in-place restore is in progress, during which no other decision may be
+     * made. Otherwise deletes any stored password hashes.
+     */
     public boolean stands() {
         boolean stands = running().isPresent();
         if (!stands && book.requests().roleSecrets().isPresent()) {
@@ -68,7 +74,10 @@ public final class Restorations {
         return stands;
     }
 
-    /** Before any node is restarted for it: the one that reads the repository asks for them. */
+    /**
+     * Stores the password hashes of pgbaton's roles in etcd. This must happen before any node is
+     * restarted, because the node that restores the backup reads them.
+     */
     private void tellSecrets(Restoration order) {
         boolean told =
                 book.requests()
@@ -102,7 +111,9 @@ public final class Restorations {
                 .filter(order -> !order.over() || !withRestoredData(order).isEmpty());
     }
 
-    /** Who is to have its own data again, since the order was taken back. */
+    /**
+     * Returns the nodes that must get their original data back, because the restore was canceled.
+     */
     private Set<String> withRestoredData(Restoration order) {
         return order.state() == Restoration.State.CANCELLED ? ready(order) : Set.of();
     }
@@ -115,9 +126,9 @@ public final class Restorations {
     }
 
     /**
-     * Does what is next.
+     * Performs the next step of the restore.
      *
-     * @return the cluster goes on; empty: not yet
+     * @return the outcome once the cluster continues with the restored data; empty until then
      */
     public Optional<Outcome> serve() {
         if (!since.due(this, AGAIN)) {
@@ -171,7 +182,10 @@ public final class Restorations {
                 .collect(Collectors.joining("; "));
     }
 
-    /** What the nodes do that are not ready; empty: all are. */
+    /**
+     * Restarts the nodes that report no progress, and describes what each unfinished node is doing.
+     * Returns an empty string if all nodes are ready.
+     */
     private String waitsFor(Restoration order, List<ClusterSpec.Node> nodes) {
         Map<String, RestoredNode> told = book.requests().restored(order);
         Set<String> awaited =
@@ -190,7 +204,8 @@ public final class Restorations {
                         .ifPresent(why -> alert(node.name(), why));
                 restart(node);
             } else {
-                // A restart that does not end works on the data.
+                // The node reports progress, so a restart that has not returned is still restoring
+                // the data.
                 troubles.remove(node.name());
                 Alert.ofNode(context, node.name(), ALERT).clear();
             }

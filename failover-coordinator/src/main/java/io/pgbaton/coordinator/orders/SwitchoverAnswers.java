@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whoever asked for a switchover what became of it. */
+/** Stores the result of a switchover request in etcd, where the requester reads it. */
 public final class SwitchoverAnswers {
 
     private static final Logger LOG = Logger.getLogger(SwitchoverAnswers.class);
@@ -26,7 +26,10 @@ public final class SwitchoverAnswers {
         this.book = book;
     }
 
-    /** What ran is over: no journal is open any more. */
+    /**
+     * Stores the result of a switchover that has ended. Call this method only when no journal is
+     * open.
+     */
     public void settle(SwitchoverRequest request, Topology topology) {
         Epoch begun = request.epoch();
         String givenUpFor =
@@ -42,9 +45,10 @@ public final class SwitchoverAnswers {
     }
 
     /**
-     * Answers with the report where that was all that was asked for, or where it objects.
+     * Completes the request with the pre-flight report if the request is a dry run or a check has
+     * failed.
      *
-     * @return whether nothing is to be begun
+     * @return whether the request is complete, so that no switchover may begin
      */
     public boolean checked(SwitchoverRequest request, Epoch epoch, SwitchoverReport report) {
         if (request.dryRun()) {
@@ -58,7 +62,7 @@ public final class SwitchoverAnswers {
         return false;
     }
 
-    /** Nothing was begun, and why. */
+    /** Refuses a switchover that has not begun, and reports the reason. */
     public void refuse(
             SwitchoverRequest request, Epoch epoch, String why, @Nullable SwitchoverReport report) {
         LOG.warnf("switchover refused cause=%s report=%s", why, report);

@@ -37,9 +37,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves requests for a planned switchover: each is checked, then refused or begun, and answered
- * with what became of it. The answer is found anew from the store, so that a successor gives it
- * too.
+ * Handles requests for a planned switchover: checks each request, refuses or begins it, and stores
+ * the result. The result is derived from the state in etcd, so that the next decider reports the
+ * same one.
  */
 final class Switchovers {
 
@@ -67,12 +67,12 @@ final class Switchovers {
         this.readiness = readiness;
     }
 
-    /** While a journal is open nothing else begins. */
+    /** Refuses any due switchover request, because a journal is open. */
     void refuseDuring(Journal open) {
         refuse(open.epoch(), "a recovery to epoch " + open.epoch() + " is under way");
     }
 
-    /** Nothing can begin: whoever asks is told why. */
+    /** Refuses any due switchover request with the given reason. */
     void refuse(Epoch epoch, String why) {
         book.requests()
                 .switchover()
@@ -81,9 +81,10 @@ final class Switchovers {
     }
 
     /**
-     * No journal is open: answers for what ran, then checks and begins what is due.
+     * Stores the result of a finished switchover, or checks and begins one that is due. Call this
+     * method only when no journal is open.
      *
-     * @return how it ended, where one was begun
+     * @return the outcome, if a switchover was begun
      */
     Optional<Outcome> serve(Topology topology, Judgement judgement, Evidence evidence) {
         Optional<SwitchoverRequest> request = book.requests().switchover();
@@ -109,7 +110,10 @@ final class Switchovers {
         }
     }
 
-    /** Forgets the wait of an earlier request, and takes over the one that a predecessor began. */
+    /**
+     * Discards the wait for transactions of an earlier request, and restarts a wait that the
+     * previous decider began.
+     */
     private void resumeWait(SwitchoverRequest request, Topology topology) throws NodeException {
         if (wait != null && !wait.isFor(request, topology)) {
             wait = null;
@@ -126,7 +130,10 @@ final class Switchovers {
         return new TransactionWait(access, request.id(), topology.primary(), timeout);
     }
 
-    /** What the nodes lack is to be of this moment, where there is one to spare. */
+    /**
+     * Returns whether the request must wait for a new readiness check. Only an operator's request
+     * waits, and only while the primary is serving and the request has not expired.
+     */
     private boolean waitsForALook(SwitchoverRequest request, Judgement judgement) {
         return request.because() == null
                 && judgement.verdict().serves()
@@ -199,7 +206,8 @@ final class Switchovers {
     }
 
     /**
-     * Starts or ends the wait of step 1. The pre-flight checks run before it and again after it.
+     * Starts or ends the wait for running transactions (step 1). The pre-flight checks run before
+     * the wait and again after it.
      *
      * @return empty while the request waits for transactions
      */
@@ -222,7 +230,10 @@ final class Switchovers {
         return Optional.of(new RequestedDrain(context, plan, waiting.from()));
     }
 
-    /** Reports beforehand that a pause on a promotable standby may be lifted. */
+    /**
+     * Adds a note to the report if a promotable standby has its replay paused, because the
+     * switchover may resume it.
+     */
     private SwitchoverReport withPausedStandbys(SwitchoverReport report, Evidence evidence) {
         String paused =
                 context.spec().nodes().stream()
@@ -244,7 +255,10 @@ final class Switchovers {
                                         .formatted(paused)));
     }
 
-    /** Of those that answer: one that is down is no part of it. */
+    /**
+     * Returns a check that every reachable node can store a setting. Nodes that are down are not
+     * checked.
+     */
     private StorageCheck storage(Topology topology, Evidence evidence) {
         List<String> there =
                 context.spec().nodes().stream()

@@ -33,17 +33,20 @@ final class TransactionWait {
         this.from = transactions().now();
     }
 
-    /** Whether this is the wait of that request on that primary. */
+    /** Returns whether this wait belongs to the given request and the topology's primary. */
     boolean isFor(SwitchoverRequest other, Topology topology) {
         return request.equals(other.id()) && primary.equals(topology.primary());
     }
 
-    /** When the wait began, by the primary's clock. */
+    /** Returns when the wait began, by the primary's clock. */
     String from() {
         return from;
     }
 
-    /** Whether a transaction that ran at the start still runs, and there is time left. */
+    /**
+     * Returns whether time is left and a transaction that was running at the start of the wait is
+     * still running.
+     */
     boolean continues() throws NodeException {
         return !deadline.passed() && !transactions().ended(from);
     }

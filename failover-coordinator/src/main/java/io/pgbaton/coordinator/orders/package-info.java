@@ -1,4 +1,4 @@
-/** What people have ordered: switchovers, failovers, restorations. */
+/** Handles operators' requests: switchovers, forced failovers and in-place restores. */
 @NullMarked
 package io.pgbaton.coordinator.orders;
 

@@ -56,7 +56,10 @@ final class CrossChecks {
         this.pools = pools;
     }
 
-    /** Has each of these nodes log in at each other one that is, or may become, the primary. */
+    /**
+     * Tests the replication login from each of these nodes to every other one that is, or may
+     * become, the primary.
+     */
     ReplicationLogins logins(Set<String> answering, String primary) {
         List<String> nodes = List.copyOf(new TreeSet<>(answering));
         ReplicationLoginProbe probe = new ReplicationLoginProbe(dialer, spec, routes);
@@ -73,8 +76,8 @@ final class CrossChecks {
     }
 
     /**
-     * Each source begins with another node, so that they do not all need a WAL sender of one at
-     * once.
+     * Returns the nodes that a source logs in to. Each source starts with a different node, so that
+     * they do not all need a WAL sender on the same node at once.
      */
     private List<String> targets(List<String> nodes, String source, String primary) {
         List<String> targets = new ArrayList<>(nodes);
@@ -87,9 +90,10 @@ final class CrossChecks {
     }
 
     /**
-     * Compares the standbys with the primary, and checks the pools' logins there.
+     * Compares the standbys with the primary, and checks the logins of the pools' clients on the
+     * primary.
      *
-     * @param nodes those that have just answered
+     * @param nodes the nodes that have just responded
      * @param afresh whether an operation waits for the result, so that nothing cached may be used
      */
     Readiness differences(Map<String, NodeProfile> nodes, String primary, boolean afresh) {
@@ -105,7 +109,10 @@ final class CrossChecks {
                 .and(new Readiness(refusedClients(primary, profile)));
     }
 
-    /** Of the vantages' reports on one role, the one with an address is used. */
+    /**
+     * Returns the roles that connect through each pool. If several vantages report the same role, a
+     * report that includes an address is preferred.
+     */
     private List<PoolClient> poolClients() {
         Map<String, PoolClient> clients = new TreeMap<>();
         for (PoolObserved seen : pools.get()) {
@@ -126,7 +133,7 @@ final class CrossChecks {
         return List.copyOf(clients.values());
     }
 
-    /** Null also for a Unix socket. */
+    /** Parses an IP address. Returns null if there is none, as for a Unix socket. */
     private static @Nullable InetAddress address(@Nullable String text) {
         try {
             return text == null ? null : InetAddress.ofLiteral(text);

@@ -26,14 +26,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks now and then, while all is well, at what a failover will need of each node, tries what it
- * will do there ({@link Rehearsal}), and calls a person where something is missing. What was found
- * is looked at again soon: it is told once it was found twice, so that a file that is being written
- * calls nobody, and is over once it was missed twice, so that what comes and goes is one alert.
+ * Periodically checks, while the cluster is healthy, that each node has what a failover needs,
+ * rehearses the failover's steps there ({@link Rehearsal}), and raises the alert {@code not-ready}
+ * if something is missing. A problem is checked again soon. The alert fires after two consecutive
+ * checks with a problem, so that a half-written file does not raise it, and resolves after two
+ * without one, so that a flapping problem raises only one alert.
  */
 public final class ReadinessWatch {
 
-    /** An alert is due within a minute: two looks, and the time they take. */
+    /**
+     * The interval between checks. Two checks and their run time must fit into the minute within
+     * which an alert is due.
+     */
     private static final Duration EVERY = Duration.ofSeconds(30);
 
     private static final Duration SOON = Duration.ofSeconds(5);
@@ -41,7 +45,7 @@ public final class ReadinessWatch {
 
     private static final String TOO_MANY = "53300";
 
-    /** Who has not answered so often is down, and not only busy. */
+    /** The number of missed checks after which a node counts as down rather than busy. */
     private static final int GONE = 2;
 
     private final RecoveryContext context;
@@ -52,26 +56,26 @@ public final class ReadinessWatch {
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
     private volatile Found last;
 
-    /** Somebody asks for a new look before its time has come. */
+    /** Whether a new check has been requested ahead of schedule. */
     private volatile boolean wanted;
 
     private @Nullable Object question;
     private long askedAt;
 
     /**
-     * What a look has found.
+     * The result of one readiness check.
      *
-     * @param at when it began; in nanoseconds
-     * @param holds for how long nobody looks again
+     * @param at when the check began, in nanoseconds
+     * @param holds the time until the next check is due
      */
     private record Found(Readiness readiness, ReplicationLogins logins, long at, Duration holds) {}
 
     /**
-     * What is known of a node.
+     * The last known readiness of a node.
      *
-     * @param fitness null: it could never be asked
-     * @param tried what came of what was tried there last
-     * @param missed how often it has not answered since
+     * @param fitness the node's last reported state, or null if it has never responded
+     * @param tried the defects that the last rehearsal found on the node
+     * @param missed the number of checks that the node has not answered since
      */
     private record Seen(@Nullable NodeFitness fitness, List<Defect> tried, int missed) {
 
@@ -83,7 +87,10 @@ public final class ReadinessWatch {
             return fitness != null && !fitness.grants().suffice();
         }
 
-        /** Of one that does not answer it is still true what its files said: it may be why. */
+        /**
+         * Records another missed check. The findings about the node's configuration files are kept,
+         * because they may be the reason why it is down.
+         */
         Seen missedAgain() {
             NodeFitness known = fitness;
             if (known != null && missed >= GONE) {
@@ -93,13 +100,13 @@ public final class ReadinessWatch {
         }
     }
 
-    /** Without a check of the logins through the pools, for a site that follows. */
+    /** Creates a watch for a standby site, which does not check the logins through the pools. */
     public ReadinessWatch(RecoveryContext context, LongSupplier nanos) {
         this(context, nanos, List::of);
     }
 
     /**
-     * @param pools what the health-monitors have just seen of the pools
+     * @param pools returns the health-monitors' latest observations of the pools
      */
     public ReadinessWatch(
             RecoveryContext context, LongSupplier nanos, Supplier<List<PoolObserved>> pools) {
@@ -116,18 +123,21 @@ public final class ReadinessWatch {
         return wanted || age() >= last.holds().toNanos();
     }
 
-    /** What was found last. */
+    /** Returns the result of the last readiness check. */
     public Readiness now() {
         return last.readiness();
     }
 
-    /** A forecast of the next failover, corrected by what was found last. */
+    /** Returns a forecast of the next failover, corrected by the last readiness check. */
     public Forecast.Succession qualified(Forecast.Succession succession) {
         Found found = last;
         return Forecast.qualified(succession, found.readiness(), found.logins());
     }
 
-    /** Whether somebody has looked since this was asked first; if not, it is done soon. */
+    /**
+     * Returns whether a check has run since this method was first called with the given request. If
+     * not, requests one.
+     */
     public boolean isNewerThan(Object asked) {
         if (!asked.equals(question)) {
             question = asked;
@@ -143,10 +153,10 @@ public final class ReadinessWatch {
     }
 
     /**
-     * Looks.
+     * Checks all nodes, and updates the alert.
      *
-     * @param promise the sealed epoch's, with the decider's token
-     * @param primary that epoch's
+     * @param promise the sealed epoch, with the decider's token
+     * @param primary the sealed epoch's primary
      */
     public void look(Promise promise, String primary) {
         long began = nanos.getAsLong();
@@ -197,7 +207,9 @@ public final class ReadinessWatch {
         }
     }
 
-    /** That a node is down is told by others. */
+    /**
+     * Checks one node. A node that is down is not reported here, because other alerts cover that.
+     */
     private Seen look(
             ClusterSpec.Node node,
             @Nullable Seen before,
@@ -208,7 +220,7 @@ public final class ReadinessWatch {
             NodeFitness fitness = reader.read(context.dialer(), context.spec(), node);
             answering.put(node.name(), fitness.profile());
             known = new Seen(fitness, known.tried(), 0);
-            // Where rights are missing, it is known what it refuses.
+            // Skip the rehearsal if privileges are missing: its failure is already known.
             List<Defect> tried =
                     known.lacksRights()
                             ? List.of()

@@ -16,14 +16,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Does on a node, while all is well, what a failover will have to do there, as far as it changes
- * nothing: in a locked session that ends nobody's, it plans each statement, which a server does
- * only for somebody who may execute it; writes the node's promise as it stands; connects as often;
- * and has the primary commit a record.
+ * Rehearses on a node of a healthy cluster those steps of a failover that change nothing. In a
+ * locked session that terminates no other session, it runs EXPLAIN on each statement, which
+ * succeeds only if the role may execute it, and rewrites the node's promise with its current value.
+ * It also opens as many connections as a failover does, and commits a WAL record on the primary.
  */
 public final class Rehearsal {
 
-    /** What changes something, planned and never executed. */
+    /**
+     * A statement that calls the functions with side effects. It is only planned, never executed.
+     */
     private static final String CHANGES =
             """
             select pg_promote(false), pg_reload_conf(), pg_wal_replay_pause(), pg_wal_replay_resume(),
@@ -53,8 +55,8 @@ public final class Rehearsal {
     private final String primary;
 
     /**
-     * @param promise the sealed epoch's, with the decider's token
-     * @param primary of that epoch: nobody else writes
+     * @param promise the sealed epoch, with the decider's token
+     * @param primary the sealed epoch's primary, the only node on which a record is committed
      */
     public Rehearsal(RecoveryContext context, Promise promise, String primary) {
         this.access = context.access(promise);
@@ -63,10 +65,11 @@ public final class Rehearsal {
     }
 
     /**
-     * What the node refuses; nothing where all went well.
+     * Rehearses on one node, and returns the defects found.
      *
-     * @return empty where nobody knows: somebody else works on the node
-     * @throws NodeException when it does not answer
+     * @return the defects, if any; an empty Optional if the result is unknown because another
+     *     session is changing the node
+     * @throws NodeException if the node does not respond
      */
     public Optional<List<Defect>> on(String node) throws NodeException {
         try (ControlSession control = access.controlIfFree(node).orElse(null)) {
@@ -74,12 +77,15 @@ public final class Rehearsal {
                     ? Optional.empty()
                     : Optional.of(on(node, control).stream().toList());
         } catch (PromiseForbids e) {
-            // Told as etcd-behind where it stays so.
+            // If the higher promise persists, it is reported as etcd-behind.
             return Optional.empty();
         }
     }
 
-    /** Silence, or a session that somebody has ended, is no refusal. */
+    /**
+     * Rethrows the exception unless it is an SQL error. A timeout or a terminated session is not a
+     * defect of the node.
+     */
     private static void requireRefusal(NodeException e) throws NodeException {
         if (e.kind() != NodeException.Kind.SQL) {
             throw e;
@@ -102,7 +108,7 @@ public final class Rehearsal {
             return Optional.of(
                     refused(node, e, "cannot store a setting, as each failover must", cure(e)));
         }
-        // As many connections at once as a revocation has.
+        // Open as many connections at once as a revocation does.
         try (Session replication = access.replication(node);
                 Session look = access.look(node)) {
             replication.query("IDENTIFY_SYSTEM", control.step());
@@ -115,7 +121,7 @@ public final class Rehearsal {
             new Marking(access).again(control, epoch);
         } catch (NodeException e) {
             requireRefusal(e);
-            // A verdict of its own tells these two.
+            // A full disk and a read-only primary are reported by their own verdicts.
             if (!DISK_FULL.equals(e.sqlState()) && !READ_ONLY.equals(e.sqlState())) {
                 return Optional.of(
                         refused(
@@ -128,7 +134,7 @@ public final class Rehearsal {
         return Optional.empty();
     }
 
-    /** That a node has refused a statement which each failover needs. */
+    /** Returns the defect for a node that has rejected a statement that every failover needs. */
     public Defect refusal(String node, NodeException e) {
         String user = access.spec().credentials().control().user();
         return refused(

@@ -21,14 +21,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out why no standby acknowledges the marker of an epoch, by having each node log in at the
- * new primary. The logins run on threads of their own: the recovery never waits for them.
+ * Diagnoses why no standby acknowledges an epoch's marker, by testing each node's replication login
+ * to the new primary. The logins run on separate threads, so the recovery never waits for them.
  */
 public final class SealDiagnosis {
 
     private static final Duration AGAIN = Duration.ofSeconds(2);
 
-    /** One node's login at the primary of one epoch. */
+    /** One node's replication login to the primary of one epoch. */
     private record Route(Epoch epoch, String from, String to) {}
 
     private final ClusterSpec spec;
@@ -38,7 +38,7 @@ public final class SealDiagnosis {
     private final Map<Route, LoginAttempt> results = new ConcurrentHashMap<>();
 
     /**
-     * @param context with a dialer that opens a new session each time
+     * @param context a context whose dialer opens a new session each time
      * @param nanos a monotonic clock
      */
     public SealDiagnosis(RecoveryContext context, LongSupplier nanos) {
@@ -48,9 +48,10 @@ public final class SealDiagnosis {
     }
 
     /**
-     * The outcome of a run of a recovery, with the replication logins that are known to fail.
+     * Returns the outcome of a recovery attempt, extended with the replication logins that are
+     * known to fail.
      *
-     * @param journal as the run found it
+     * @param journal the journal at the start of the attempt
      */
     public Outcome explained(Journal journal, Outcome outcome) {
         String primary = awaitedBy(journal);
@@ -87,7 +88,7 @@ public final class SealDiagnosis {
                 nodes);
     }
 
-    /** The node that waits for standbys in this phase; null: none does. */
+    /** Returns the node that waits for standbys in the journal's phase, or null if none does. */
     private static @Nullable String awaitedBy(Journal journal) {
         Journal.Candidate candidate = journal.candidate();
         if (journal.phase() == RecoveryPhase.READOPTING) {

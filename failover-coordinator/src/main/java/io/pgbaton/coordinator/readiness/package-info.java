@@ -1,4 +1,4 @@
-/** Whether standbys could take over now. */
+/** Checks whether the standbys are ready for a failover. */
 @NullMarked
 package io.pgbaton.coordinator.readiness;
 

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Vantages that tell nothing, and nodes that run and cannot be looked into from some vantage: were
- * the primary to die, that word would be missing to convict it.
+ * Finds vantages that report nothing, and running nodes that some vantage cannot query. If the
+ * primary died, those vantages could not confirm the failure.
  */
 final class BlindSpots {
 

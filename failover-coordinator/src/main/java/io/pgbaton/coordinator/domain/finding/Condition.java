@@ -10,19 +10,19 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How it goes with a node that does not do what it should, in the words of an alert. */
+/** Describes the state of an unhealthy node for an alert text. */
 final class Condition {
 
     private Condition() {}
 
-    /** What is wrong with a standby that does not follow: "refuses connections". */
+    /** Describes why a standby does not follow the primary, for example "refuses connections". */
     static String ofStandby(Evidence evidence, String node, String primary) {
         return evidence.state(node)
                 .map(state -> answering(state, primary))
                 .orElseGet(() -> silent(evidence.of(node).values()));
     }
 
-    /** Why the vantages get no state of it. */
+    /** Describes why the vantages cannot read a node's state. */
     static String silent(Collection<Sighting> sightings) {
         Optional<Sighting> newest =
                 sightings.stream()

@@ -10,12 +10,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What the vantages would tell if the primary had been dead for a while: whoever sees it now is
- * refused, and nobody hears from it. A vantage that tells nothing now tells nothing then either.
+ * Simulates the evidence for a primary that has been dead for a long time: every vantage that
+ * observes it now is refused, and no standby receives anything from it. A vantage that reports
+ * nothing now reports nothing in the simulation either.
  */
 final class Death {
 
-    /** Longer than any time that the cluster file may ask for. */
+    /** A duration longer than any timeout that the cluster file can set. */
     private static final Duration LONG = Duration.ofDays(1);
 
     private Death() {}

@@ -4,16 +4,16 @@ import io.pgbaton.operations.alerts.StoreTrouble;
 import java.time.Duration;
 
 /**
- * Something that is not as it was declared, at one instant. It becomes an alert once it has lasted.
+ * A difference between the cluster's current state and its declaration. A finding becomes an alert
+ * if it persists.
  *
- * @param subject what of the cluster it is about: a node's, pool's, vantage's or the cluster's own
- *     name
- * @param critical whether writes wait, or the next failure would stop them
- * @param text the cause, and what helps
+ * @param subject the name of the affected node, pool, vantage or cluster
+ * @param critical whether writes are blocked, or the next failure would block them
+ * @param text the cause and the remedy
  */
 public record Finding(Kind kind, String subject, boolean critical, String text) {
 
-    /** The alerts that findings become, each with a heading of its name in refusals.md. */
+    /** The alerts that findings can raise. Each has a heading with its name in refusals.md. */
     public enum Kind {
         NO_WRITES("no-writes", Duration.ofSeconds(4)),
         WRITES_UNPROVEN("writes-unproven", Duration.ofSeconds(10)),
@@ -41,17 +41,23 @@ public record Finding(Kind kind, String subject, boolean critical, String text) 
             this.patience = patience;
         }
 
-        /** The alert's name. */
+        /** Returns the alert's name. */
         public String label() {
             return label;
         }
 
-        /** What passes sooner is not told: parts restart, and roles move. */
+        /**
+         * Returns how long a finding must persist before its alert fires. Shorter problems are
+         * normal during restarts and role changes.
+         */
         public Duration patience() {
             return patience;
         }
 
-        /** It is over when it has not been found for so long: what comes and goes is one alert. */
+        /**
+         * Returns how long a finding must be absent before its alert resolves, so that a flapping
+         * condition raises only one alert.
+         */
         public Duration settled() {
             return patience.dividedBy(2);
         }

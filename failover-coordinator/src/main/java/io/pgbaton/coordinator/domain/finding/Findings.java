@@ -11,16 +11,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** All that is not as it was declared, while no recovery is under way. */
+/**
+ * Collects all differences between a cluster's state and its declaration, while no recovery is in
+ * progress.
+ */
 public final class Findings {
 
     private Findings() {}
 
     /**
-     * Looks at a cluster as a whole.
+     * Returns the findings for the whole cluster.
      *
      * @param following the standbys that stream from the primary
-     * @param toldElsewhere nodes that another alert asks a person to bring back
+     * @param toldElsewhere the nodes that need no alert from this check, usually because another
+     *     alert covers them
      */
     public static List<Finding> of(
             ClusterSpec spec,
@@ -41,7 +45,10 @@ public final class Findings {
         return found;
     }
 
-    /** Looks at pgbaton's own parts alone: a site needs them the day it serves. */
+    /**
+     * Returns only the findings about pgbaton's own components, which a standby site needs as soon
+     * as it becomes active.
+     */
     public static List<Finding> ofParts(
             ClusterSpec spec, Topology topology, Evidence evidence, Parts parts) {
         List<Finding> found =
@@ -50,7 +57,10 @@ public final class Findings {
         return found;
     }
 
-    /** Otherwise the verdict says why no pool gets a new connection. */
+    /**
+     * Returns whether the primary accepts new connections. If it does not, the verdict already
+     * explains why the pools cannot connect.
+     */
     private static boolean letsPoolsIn(Verdict verdict) {
         return verdict.serves() && !(verdict instanceof Verdict.NoLogins);
     }
@@ -133,7 +143,10 @@ public final class Findings {
                                 .collect(Collectors.joining(" and ")));
     }
 
-    /** PgBouncer gives a refused login no SQLSTATE of its own. */
+    /**
+     * Returns the remedy for an unreachable pool. Matches on the error text, because PgBouncer has
+     * no specific SQLSTATE for a rejected login.
+     */
     private static String poolRemedy(String why) {
         return why.matches("(?s).*(authentication failed|not allowed|no such user|password).*")
                 ? "pgbaton cannot log in to its console, and may be unable to redirect its clients; compare the pool's credentials in the cluster file with its own settings"

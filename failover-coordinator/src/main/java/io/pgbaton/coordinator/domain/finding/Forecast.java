@@ -18,9 +18,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * What would come of it if one part more were lost, while the primary is healthy. Who would follow
- * the primary is asked of the rules that a failover goes by, on the evidence that there would be.
- * Pure.
+ * Predicts what would happen if one more component failed, while the primary is healthy. The
+ * primary's successor is determined by the same logic as in a failover, applied to simulated
+ * evidence. Has no side effects.
  *
  * @param following the standbys that stream from the primary
  */
@@ -34,29 +34,36 @@ public record Forecast(
     private static final String NOT_REPLACED = "a dead primary is not replaced";
     private static final String NOBODY = "nobody takes over: ";
 
-    /** Who would take the role over. */
+    /** The predicted result of a failover: which node would become the primary. */
     public sealed interface Succession {
 
-        /** One of these. */
+        /** One of the listed nodes would be promoted. */
         record Of(Collection<String> nodes) implements Succession {}
 
-        /** A standby is promoted, and it may be one of these, which would not serve clients. */
+        /**
+         * A standby would be promoted, but it may be one of the listed nodes, which are not ready
+         * to serve clients.
+         */
         record AtRisk(Collection<String> notReady) implements Succession {}
 
-        /** One of these, if the standbys can log in there, which could not be tested. */
+        /**
+         * One of the listed nodes would be promoted, provided that the standbys can log in to it,
+         * which could not be tested.
+         */
         record Untested(Collection<String> nodes, String why) implements Succession {}
 
         /**
-         * Nobody, without a person.
+         * No node would be promoted without an operator's action.
          *
-         * @param meant whether the cluster file or a person wants it so
+         * @param meant whether that is intended, by the cluster file or by a hold
          */
         record Nobody(String why, boolean meant) implements Succession {}
     }
 
     /**
-     * A succession, corrected by the readiness checks. A failover promotes the standby with the
-     * most WAL whether or not it is ready, so one candidate that is not puts the failover at risk.
+     * Returns a predicted succession, corrected by the readiness checks. A failover promotes the
+     * standby with the most WAL whether or not it is ready, so a single candidate that is not ready
+     * puts the failover at risk.
      */
     public static Succession qualified(
             Succession succession, Readiness readiness, ReplicationLogins logins) {
@@ -74,9 +81,9 @@ public record Forecast(
     }
 
     /**
-     * Looks ahead.
+     * Returns the predicted effect of each component's failure.
      *
-     * @param successions who would follow the primary by this evidence
+     * @param successions returns the nodes that could replace the primary, given some evidence
      */
     public Outlook outlook(Function<Evidence, Succession> successions) {
         List<Outlook.Loss> losses = new ArrayList<>();
@@ -86,8 +93,8 @@ public record Forecast(
     }
 
     /**
-     * Nobody would follow the primary, although the cluster file and people want it: for when
-     * nothing else is found that says why.
+     * Returns a finding if no standby would replace the primary although automatic failover is
+     * intended. Used only if no other finding explains the cause.
      */
     public static Optional<Finding> unreplaced(Outlook outlook) {
         return outlook.losses().stream()
@@ -181,7 +188,7 @@ public record Forecast(
         return telling;
     }
 
-    /** Those with which the same comes are one. */
+    /** Merges the failures that have the same effect into one entry. */
     private static List<Outlook.Loss> joined(List<Outlook.Loss> losses) {
         Map<Outlook.Loss, List<String>> parts = new LinkedHashMap<>();
         losses.forEach(

@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Standbys that do not stream, or that are so late that a failover would have to wait for them. */
+/** Finds standbys that do not stream, or whose replay lag would delay a failover. */
 final class MissingStandbys {
 
-    /** A failover does not wait for a standby that needs longer to apply what it received. */
+    /**
+     * The replay lag above which a standby is reported. A failover does not wait that long for a
+     * standby to replay its WAL.
+     */
     private static final double LATE_SECONDS = 10;
 
     private MissingStandbys() {}
@@ -54,7 +57,9 @@ final class MissingStandbys {
         return found;
     }
 
-    /** Whether it runs without a walreceiver while its replay is paused or delayed. */
+    /**
+     * Returns whether a standby runs without a walreceiver while its replay is paused or delayed.
+     */
     private static boolean isHeld(NodeState state) {
         return state.inRecovery()
                 && state.receiver() == null
@@ -74,8 +79,8 @@ final class MissingStandbys {
     }
 
     /**
-     * Whether the monitors' writes go through: their age on a standby is its lag, so where none is
-     * made all standbys seem late.
+     * Returns whether the monitors' heartbeat writes commit. A standby's lag is the age of its
+     * newest heartbeat, so without heartbeats all standbys appear to lag.
      */
     private static boolean written(Evidence evidence, String primary) {
         return evidence.of(primary).values().stream()
@@ -87,7 +92,10 @@ final class MissingStandbys {
                                         && heartbeat.outcome() == HeartbeatOutcome.COMMITTED);
     }
 
-    /** Whether it may well stream, and the monitor's role may not read that. */
+    /**
+     * Returns whether a standby has a walreceiver whose status the monitor role may not read, so
+     * that it may be streaming.
+     */
     private static boolean hidden(Evidence evidence, String node) {
         return evidence.state(node)
                 .map(NodeState::receiver)
@@ -122,14 +130,17 @@ final class MissingStandbys {
                 : Optional.empty();
     }
 
-    /** Patroni lists its own members, and none that has left it. */
+    /**
+     * Returns extra advice for a Patroni cluster. Patroni lists its own members, and omits those
+     * that have left.
+     */
     private static String removed(ClusterSpec spec) {
         return spec.engine() == ClusterSpec.Engine.PATRONI
                 ? "; if it was removed for good, apply the cluster file again"
                 : "";
     }
 
-    /** Whom to start. */
+    /** Returns the name of the program that the operator should start. */
     static String server(ClusterSpec spec) {
         return spec.engine() == ClusterSpec.Engine.PATRONI ? "Patroni" : "PostgreSQL";
     }

@@ -8,20 +8,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which parts of pgbaton itself are there.
+ * The state of pgbaton's own components and of the services that they depend on.
  *
- * @param monitors vantage to the address of a health-monitor that is registered there
- * @param coordinators how many failover-coordinators are registered
- * @param storeMembers how many members of etcd this coordinator knows
- * @param storeMissing those of them that do not answer
- * @param storeFilling those that have used up most of their space quota
- * @param storeLearners those that have no vote
- * @param poolsUnled those that no running pool-configurator leads, although one did once
- * @param untold whether receivers of alerts are declared, and no gateway runs that tells them
+ * @param monitors the address of a registered health-monitor for each vantage
+ * @param coordinators the number of registered failover-coordinators
+ * @param storeMembers the number of etcd members that this coordinator knows
+ * @param storeMissing the etcd members that do not respond
+ * @param storeFilling the etcd members that have used most of their space quota
+ * @param storeLearners the etcd members that have no vote
+ * @param poolsUnled the pools that once had a pool-configurator and have no running one
+ * @param untold whether alert receivers are declared but no gateway is running to notify them
  * @param kafkaTrouble why events do not reach Kafka although they should; null if they do
- * @param poolsDown name to the reason why no vantage gets an answer from that pool
- * @param poolsShut name to how those fare who want a new connection through that pool
- * @param poolsPaused name to the databases whose clients that pool holds back
+ * @param poolsDown for each pool that no vantage can reach, the reason
+ * @param poolsShut for each pool through which new logins fail, the result of those logins
+ * @param poolsPaused for each pool, the paused databases
  */
 public record Parts(
         Map<String, String> monitors,
@@ -37,7 +37,7 @@ public record Parts(
         Map<String, PoolObserved.Logins> poolsShut,
         Map<String, List<String>> poolsPaused) {
 
-    /** Where nobody could say. */
+    /** The value to use when nothing is known about the components. */
     public static final Parts UNKNOWN =
             new Parts(
                     Map.of(), 0, 0, List.of(), Set.of(), Set.of(), Set.of(), false, null, Map.of(),

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No write goes through, and nobody takes the role over: the heartbeat of each vantage is a write
- * like a client's, so where none is committed, clients wait as well.
+ * Detects that no write succeeds although no failover is due. Each vantage's heartbeat is an
+ * ordinary write, so if no heartbeat commits, clients' writes do not either.
  */
 final class WaitingWrites {
 
@@ -74,8 +74,9 @@ final class WaitingWrites {
     }
 
     /**
-     * What kept the health-monitors from a write, where that says nothing of clients: their own
-     * role's rights, or that a living server lets them in no more. Null: clients fare alike.
+     * Returns why the health-monitors cannot write, if the cause may not affect clients: their own
+     * role's privileges, or a running server that rejects their logins. Returns null if clients are
+     * affected too.
      */
     private static @Nullable String unproven(
             String primary,
@@ -92,7 +93,10 @@ final class WaitingWrites {
                 : null;
     }
 
-    /** A refusal or an alert of the verdict's name says why, and what helps. */
+    /**
+     * Returns whether a refusal or the verdict's own alert already reports the cause and the
+     * remedy.
+     */
     private static boolean toldElsewhere(Judgement judgement) {
         return judgement.verdict().convicts()
                 || judgement.verdict() instanceof Verdict.DiskFull
@@ -120,7 +124,7 @@ final class WaitingWrites {
         return detail == null ? "the health-monitors' writes fail; see their logs" : detail;
     }
 
-    /** A commit is asked for, and does not end. */
+    /** Returns the alert text for commits that hang. */
     private static String waiting(ClusterSpec spec, Topology topology, Evidence evidence) {
         String primary = topology.primary();
         DurabilityRule rule = topology.rule();

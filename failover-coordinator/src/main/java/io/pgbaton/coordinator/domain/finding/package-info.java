@@ -1,4 +1,7 @@
-/** What a person should know of a cluster while it lasts. Pure: evidence in, findings out. */
+/**
+ * Derives findings, the ongoing problems that an operator should know about, from the evidence. The
+ * code has no side effects.
+ */
 @NullMarked
 package io.pgbaton.coordinator.domain.finding;
 
