@@ -20,7 +20,11 @@ public final class DuplicateStandbys {
     /** The name of the alert; its subject is the voter. */
     public static final String ALERT = "duplicate-standby";
 
-    /** A WAL sender that has lost its standby stays until {@code wal_sender_timeout}. */
+    /**
+     * How long a duplicate must persist before the alert is raised. A WAL sender that has lost its
+     * standby remains until {@code wal_sender_timeout} expires, and resembles a duplicate in the
+     * meantime.
+     */
     private static final Duration ALERT_AFTER = Duration.ofSeconds(10);
 
     private final RecoveryContext context;

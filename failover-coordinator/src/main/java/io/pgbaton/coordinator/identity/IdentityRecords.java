@@ -48,9 +48,9 @@ final class IdentityRecords {
     }
 
     /**
-     * Starts the record at the declared addresses if there is none for the current nodes, or if
-     * etcd was restored from an older copy. Otherwise removes the nodes that are no longer
-     * declared.
+     * Initializes the record of node identities with the declared addresses if there is none for
+     * the current nodes, or if etcd was restored from an older backup. Otherwise removes the nodes
+     * that are no longer declared.
      */
     void reconcile() {
         write(
@@ -104,9 +104,10 @@ final class IdentityRecords {
     }
 
     /**
-     * Records a node's server, unless the node's entry has changed since the identification began.
+     * Records which server was identified as a node, unless the node's entry has changed since the
+     * identification began.
      *
-     * @param basis what the identification was based on
+     * @param basis the recorded identities on which the identification was based
      */
     void record(KnownServers basis, ClusterSpec.Node node, IdentityResult.Identified result) {
         boolean written =
@@ -143,7 +144,10 @@ final class IdentityRecords {
         }
     }
 
-    /** Remembers a server that poses as the primary, unless the node's entry has changed. */
+    /**
+     * Records a server that answers at the primary's address but is not the primary, unless the
+     * node's entry has changed since {@code basis} was read.
+     */
     void reject(KnownServers basis, String node, ServerInstance server) {
         NodeIdentity known = basis.identities().nodes().get(node);
         if (known == null || known.rejects(server)) {
@@ -165,9 +169,10 @@ final class IdentityRecords {
     }
 
     /**
-     * Records a route, unless the target's entry has changed since the route was tested.
+     * Records the IP address at which the source node reaches the target node, unless the target's
+     * entry has changed since that route was tested.
      *
-     * @param address null removes the route
+     * @param address the IP address, or null to remove the route
      * @return whether the route was recorded
      */
     boolean route(KnownServers basis, String source, String target, @Nullable String address) {

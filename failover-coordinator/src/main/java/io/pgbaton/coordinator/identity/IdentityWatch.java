@@ -40,13 +40,19 @@ public final class IdentityWatch implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /** Finds a host name that resolves differently while all open sessions still work. */
+    /**
+     * The interval of routine checks. They detect a host name that now resolves to another address
+     * while all open sessions still work.
+     */
     private static final Duration ROUTINE = Duration.ofSeconds(10);
 
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration MINIMUM_GAP = Duration.ofMillis(100);
 
-    /** A standby that has just started needs a moment to connect and catch up. */
+    /**
+     * How long a problem must persist before the alert is raised. A standby that has just started
+     * needs a moment to connect and catch up.
+     */
     private static final Duration ALERT_AFTER = Duration.ofSeconds(3);
 
     private static final String RECONCILE = "identity records";
@@ -56,13 +62,18 @@ public final class IdentityWatch implements AutoCloseable {
     private final Since since;
     private final Chores chores = new Chores();
 
-    /** What the latest check of each node was based on; a node without an entry is due. */
+    /**
+     * The declared address and recorded identity that the latest check of each node used. A node
+     * without an entry is due for a check.
+     */
     private final Map<String, Basis> checked = new ConcurrentHashMap<>();
 
     private record Basis(NodeAddress declared, @Nullable NodeIdentity identity) {}
 
     /**
-     * @param decider its dialer must not identify servers
+     * Creates the watch for one term of a decider.
+     *
+     * @param decider the decider's context, whose dialer must connect without identifying servers
      * @param nanos a monotonic clock
      */
     public IdentityWatch(DeciderContext decider, Fence fence, LongSupplier nanos) {
@@ -73,7 +84,8 @@ public final class IdentityWatch implements AutoCloseable {
     }
 
     /**
-     * Returns a dialer for identified servers only, which reports any other server to this watch.
+     * Returns a dialer that connects only to identified servers. Meeting any other server triggers
+     * a new check of that node.
      */
     public NodeDialer dialer() {
         return new IdentifyingDialer(
@@ -87,7 +99,7 @@ public final class IdentityWatch implements AutoCloseable {
         return new RouteWatch(records, dialer(), token, nanos);
     }
 
-    /** Starts the checks that are due, and returns at once. */
+    /** Starts the identity checks that are due, without waiting for them. */
     public void round(ClusterView view, RecoveryContext context) {
         if (context.spec().engine() != ClusterSpec.Engine.STREAMING || view.topology() == null) {
             return;
@@ -115,7 +127,7 @@ public final class IdentityWatch implements AutoCloseable {
         return new Basis(node.address(), known.identities().nodes().get(node.name()));
     }
 
-    /** Checks one node, on the calling thread. */
+    /** Checks the identity of the server at one node's declared address, on the calling thread. */
     void check(
             KnownServers known,
             ClusterSpec.Node node,

@@ -17,21 +17,23 @@ import org.jspecify.annotations.Nullable;
  */
 record RouteChoice(ServerInstance target, Probe probe) {
 
-    /** Logs in from the source node at the target node. */
+    /** Makes the source node log in to the target node. */
     @FunctionalInterface
     interface Probe {
         /**
-         * @param address numeric; null to have the source node resolve the host name
-         * @return null if the login fails
+         * Returns the server that the source node reaches at an address.
+         *
+         * @param address a numeric address, or null to have the source node resolve the host name
+         * @return the server that answered, or null if the login fails
          */
         @Nullable Answer locate(@Nullable String address) throws NodeException;
     }
 
     /**
-     * The server that answered.
+     * The server that answered a probe.
      *
-     * @param socket the address on which it accepted the connection; behind NAT, not the one
-     *     dialled
+     * @param socket the address on which the server accepted the connection; behind NAT, this
+     *     differs from the address that was connected to
      */
     record Answer(long startedMicros, String socket) {}
 
@@ -41,14 +43,15 @@ record RouteChoice(ServerInstance target, Probe probe) {
     }
 
     /**
-     * Returns the route to use: one that is equivalent to the host name if there is one, and
-     * otherwise any that reaches the identified server.
+     * Returns the numeric address at which the source node should connect to the target. Prefers an
+     * address that is equivalent to the host name, and otherwise takes any that reaches the
+     * identified server.
      *
      * @param current the recorded route, which is kept if nothing better is found
      * @param resolved the addresses of the host name on this host
-     * @param byName whether DNS answers; otherwise a lookup would block a backend of the source
+     * @param byName whether DNS is working; otherwise a lookup would block a backend of the source
      *     node
-     * @return null if the source node has to resolve the host name itself
+     * @return the address, or null if the source node has to resolve the host name itself
      */
     @Nullable String choose(@Nullable String current, List<String> resolved, boolean byName)
             throws NodeException {

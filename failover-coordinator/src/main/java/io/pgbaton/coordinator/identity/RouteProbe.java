@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has one node log in at another through {@code pgbaton.locate_server()}. Each attempt has a
- * session of its own, because a backend that waits for DNS cannot be interrupted.
+ * Makes one node log in to another through {@code pgbaton.locate_server()}. Each attempt uses its
+ * own session, because a backend that waits for DNS cannot be interrupted.
  */
 record RouteProbe(NodeDialer dialer, ClusterSpec spec, String source, String target)
         implements RouteChoice.Probe {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /** dblink ignores connect_timeout. */
+    /** Limits the duration of a login attempt, because dblink ignores {@code connect_timeout}. */
     private static final String LIMIT = "set statement_timeout = '2s'";
 
     private static final String QUERY_CANCELED = "57014";

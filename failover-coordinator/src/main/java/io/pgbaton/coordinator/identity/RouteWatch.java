@@ -49,13 +49,15 @@ public final class RouteWatch implements AutoCloseable {
 
     private record Pair(String source, String target) {}
 
-    /** What a route depends on; a change causes a new test. */
+    /** The inputs on which a route depends. The route is tested again when one of them changes. */
     private record Basis(
             ServerInstance source, ServerInstance target, String host, Set<String> resolved) {}
 
     /**
-     * @param dialer for identified servers only
-     * @param token the decider's
+     * Creates the watch for one term of a decider.
+     *
+     * @param dialer a dialer that connects only to identified servers
+     * @param token the decider's token
      * @param nanos a monotonic clock
      */
     RouteWatch(IdentityRecords records, NodeDialer dialer, long token, LongSupplier nanos) {
@@ -65,7 +67,7 @@ public final class RouteWatch implements AutoCloseable {
         this.since = new Since(nanos);
     }
 
-    /** Starts the tests that are due, and returns at once. */
+    /** Starts the route tests that are due, without waiting for them. */
     public void round(ClusterView view, RecoveryContext context) {
         KnownServers known = view.servers();
         if (known == null) {
@@ -126,7 +128,10 @@ public final class RouteWatch implements AutoCloseable {
         }
     }
 
-    /** Returns false if the source node may still have to change its hostaddr. */
+    /**
+     * Updates the source node's {@code hostaddr} if the target is the primary. Returns false if an
+     * update may still be outstanding.
+     */
     private boolean apply(
             ClusterView view,
             Topology topology,

@@ -19,13 +19,19 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Pods of this one's own namespace. Its service account may list, watch, patch and delete them. */
+/**
+ * Accesses the pods in the coordinator's own namespace. The coordinator's service account is
+ * allowed to list, watch, patch and delete them.
+ */
 public final class KubernetesPods implements NodePods, AutoCloseable {
 
     private static final String ROLE = "pgbaton.io/role";
     private static final String READS = "pgbaton.io/reads";
 
-    /** A server that is stopped writes a checkpoint first, and a primary hands its role on. */
+    /**
+     * The maximum time to wait for a deleted pod to be replaced. A stopping server first writes a
+     * checkpoint, and a primary first performs a switchover.
+     */
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
     private static final Duration LOOK = Duration.ofMillis(200);
@@ -33,7 +39,7 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
     private final KubernetesClient client;
     private final SharedIndexInformer<Pod> pods;
 
-    /** Begins to watch them; returns at once, also while the API server is away. */
+    /** Starts watching the pods. Returns immediately, even while the API server is unreachable. */
     public KubernetesPods(KubernetesClient client) {
         this.client = client;
         this.pods =
@@ -82,7 +88,7 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
         }
         ObjectNode patch = Json.mapper().createObjectNode();
         ObjectNode metadata = patch.putObject("metadata");
-        // Refused where another pod has taken its place meanwhile.
+        // // With the UID, the patch is rejected if the pod has been replaced in the meantime.
         metadata.put("uid", pod.get().getMetadata().getUid());
         ObjectNode labels = metadata.putObject("labels");
         changes.forEach((key, value) -> labels.put(key, value));
@@ -106,7 +112,10 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
         return LONGEST;
     }
 
-    /** The StatefulSet makes a new pod once the old one has ended. */
+    /**
+     * Restarts a node by deleting its pod, and waits for the StatefulSet to create a new one, which
+     * happens once the old pod has terminated.
+     */
     @Override
     public Optional<String> run(ClusterSpec.Node node) {
         try {

@@ -29,8 +29,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the labels of a cluster's pods for as long as a term lasts, on a thread of its own: a slow
- * API server holds up no failover.
+ * Keeps the labels of a cluster's pods up to date during one term of a decider, so that Services
+ * route clients to the right pods. Runs on its own thread, so that a slow API server does not delay
+ * a failover.
  */
 public final class PodDoors implements AutoCloseable {
 
@@ -49,7 +50,7 @@ public final class PodDoors implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
 
-    /** Begins to. */
+    /** Starts the thread that updates the labels. */
     public PodDoors(DeciderContext decider, NodePods pods, AlertBoard alerts) {
         this.decider = decider;
         this.pods = pods;

@@ -7,13 +7,19 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the labels of a node's pod are to be, so that Services lead clients where they should. */
+/**
+ * Computes the labels that a node's pod should have, so that Services route clients to the right
+ * nodes.
+ */
 final class PodLabels {
 
     static final String PRIMARY = "primary";
     static final String STANDBY = "standby";
 
-    /** A standby that changes over to the next primary stops streaming for a moment. */
+    /**
+     * How long a standby stays labeled for reads after it ceases to qualify. A standby stops
+     * streaming briefly when it is repointed to a new primary.
+     */
     private static final Duration MOMENT = Duration.ofSeconds(2);
 
     private final Since since;
@@ -26,11 +32,12 @@ final class PodLabels {
     }
 
     /**
-     * An old primary serves no reads from the moment that its role moves: it may show what nobody
-     * will ever see again.
+     * Returns the labels that a node's pod should have. An old primary serves no reads once a
+     * failover or switchover has begun, because it may show data that the new primary will never
+     * have.
      *
-     * @param moving whether the write role is on its way
-     * @param has what they are
+     * @param moving whether a failover or switchover is in progress
+     * @param has the pod's current labels
      */
     Labels of(NodeLine node, boolean moving, Labels has) {
         String role = role(node, moving);

@@ -11,11 +11,11 @@ final class PoolAdmission {
 
     /** What the health-monitors and etcd report about a pool. */
     enum Health {
-        /** It answers, and routes to the current epoch's primary. */
+        /** The pool responds, and routes to the current epoch's primary. */
         HEALTHY,
-        /** It does not answer most of the health-monitors that report on it. */
+        /** The pool does not respond to most of the health-monitors that report on it. */
         UNREACHABLE,
-        /** It was last routed in an earlier epoch. */
+        /** The pool's routing was last updated in an earlier epoch. */
         OUTDATED,
         UNKNOWN
     }
@@ -24,14 +24,15 @@ final class PoolAdmission {
     record Pool(String name, PoolPod pod, Health health) {}
 
     /**
-     * Pools that have not answered since their pod was last unready. A replaced pod is ready before
-     * the health-monitors know its address, and a rollout stops the next pod at that moment.
+     * The pools that have not responded since their pod was last unready. They do not count as
+     * failed: a replaced pod is ready before the health-monitors know its address, and a rollout
+     * stops the next pod at that moment.
      */
     private final Set<String> starting = new HashSet<>();
 
     /**
-     * Returns the pools to keep out of the Service. A pool is withdrawn only in favour of a healthy
-     * one, and the last ready pod is never kept out.
+     * Returns the pools to keep out of the Service. A pool is withdrawn only if a healthy one is
+     * available, and the last ready pod is never kept out.
      */
     Set<String> withdrawn(List<Pool> pools) {
         for (Pool pool : pools) {

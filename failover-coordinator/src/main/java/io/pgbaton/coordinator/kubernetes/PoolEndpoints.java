@@ -35,7 +35,10 @@ final class PoolEndpoints {
 
     private static final Logger LOG = Logger.getLogger(PoolEndpoints.class);
 
-    /** A deployment tool may restore the selector of the manifest at any time. */
+    /**
+     * The interval at which the Service's selector is set again while pools are withdrawn. A
+     * deployment tool may restore the manifest's selector at any time.
+     */
     private static final Duration REAPPLY = Duration.ofSeconds(5);
 
     private final Store store;
@@ -71,7 +74,8 @@ final class PoolEndpoints {
         }
         feed.setOutOfService(outOfService(spec, pools));
         Set<String> withdrawn = admission.withdrawn(pools);
-        // Readmit first, so that the Service is not empty between two requests.
+        // // Readmit pools before withdrawing others, so that the Service is not empty between two
+        // requests.
         pools.sort(Comparator.comparing(pool -> withdrawn.contains(pool.name())));
         for (Pool pool : pools) {
             boolean wanted = withdrawn.contains(pool.name());
@@ -100,7 +104,10 @@ final class PoolEndpoints {
         }
     }
 
-    /** The pools that get no clients from the Service, and the pgpool-IIs behind only those. */
+    /**
+     * Returns the pools that get no clients from the Service, and each pgpool-II that is used only
+     * by such pools.
+     */
     private static Set<String> outOfService(ClusterSpec spec, List<Pool> pools) {
         Set<String> out = new HashSet<>();
         pools.stream()
@@ -117,7 +124,10 @@ final class PoolEndpoints {
         return out;
     }
 
-    /** A majority decides: a health-monitor that failed with the pool last saw it answering. */
+    /**
+     * Returns a pool's health. A majority of the health-monitors decides, because a monitor that
+     * failed together with the pool last reported it as reachable.
+     */
     private Health health(ClusterSpec spec, String pool, Epoch epoch) {
         List<PoolObserved> seen = feed.fresh().stream().filter(o -> o.pool().equals(pool)).toList();
         long answered = seen.stream().filter(PoolObserved::reachable).count();
@@ -131,7 +141,10 @@ final class PoolEndpoints {
         return routed == null || seen.isEmpty() ? Health.UNKNOWN : Health.HEALTHY;
     }
 
-    /** Reads etcd only until the pool has reached the current epoch. Null if it is unknown. */
+    /**
+     * Returns the epoch whose routing a pool last applied, or null if it is unknown. Reads etcd
+     * only until the pool has reached the current epoch.
+     */
     private @Nullable Epoch routedEpoch(ClusterSpec spec, String pool, Epoch current) {
         if (!current.equals(applied.get(pool))) {
             applied.remove(pool);

@@ -11,7 +11,8 @@ final class SharedHosts {
     private Map<String, Set<String>> reported = Map.of();
 
     /**
-     * Returns each shared host with its nodes, unless the previous call saw the same.
+     * Returns each host that runs several PostgreSQL nodes, with those nodes, unless the previous
+     * call found the same.
      *
      * @param hosts the host of each node
      */

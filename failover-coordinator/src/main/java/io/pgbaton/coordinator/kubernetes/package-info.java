@@ -1,4 +1,7 @@
-/** Kubernetes' part: pods' labels, and whom services lead to. */
+/**
+ * Kubernetes integration: labels the pods, and thereby controls which of them the Services route
+ * to.
+ */
 @NullMarked
 package io.pgbaton.coordinator.kubernetes;
 

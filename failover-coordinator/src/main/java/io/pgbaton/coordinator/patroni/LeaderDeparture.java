@@ -10,14 +10,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Why clients have to wait for Patroni now: the write role leaves the primary, or has left it.
- * Pure.
+ * The reason to pause the clients of a Patroni cluster: the recorded primary is losing the leader
+ * role, or has lost it. Computed without side effects.
  *
- * @param kind whether somebody asked for it
+ * @param kind whether this is a requested switchover or a failover
  */
 public record LeaderDeparture(Journal.Kind kind, String reason) {
 
-    /** Empty while the primary leads, and is not missed. */
+    /**
+     * Returns the reason to pause clients, or empty while the recorded primary is still Patroni's
+     * leader and has not been judged failed.
+     */
     public static Optional<LeaderDeparture> of(
             Topology topology,
             PatroniState patroni,

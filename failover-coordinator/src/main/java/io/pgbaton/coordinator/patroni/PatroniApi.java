@@ -4,35 +4,40 @@ import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import org.jspecify.annotations.Nullable;
 
-/** What is asked of a Patroni member by its REST API. */
+/** The requests that pgbaton sends to the REST API of a Patroni member. */
 public interface PatroniApi {
 
     /**
-     * Asks the leader to hand the role over. Returns once it has taken that up or refused it, or
-     * after a bound of its own.
+     * Requests a switchover from the leader. Returns once Patroni has accepted or refused the
+     * request, or after the implementation's timeout.
      *
      * @param api the address of the leader's API
-     * @param login null: none is sent
+     * @param login the credentials to send, or null for none
      */
     Answer switchover(ServerAddress api, ClusterSpec.@Nullable Role login, String from, String to);
 
-    /** Whether this API answers anything; blocks for some seconds at most. */
+    /**
+     * Returns whether the API at this address sends any response. Blocks for a few seconds at most.
+     */
     boolean answers(ServerAddress api);
 
-    /** What came of a request. */
+    /** The result of a switchover request. */
     sealed interface Answer {
 
-        /** It is done, or under way: Patroni's keys tell. */
+        /**
+         * Patroni accepted the request. Its keys in etcd show whether the switchover is complete or
+         * still in progress.
+         */
         record Taken() implements Answer {}
 
         /**
-         * Nothing happens.
+         * The request was refused or could not be sent, so no switchover takes place.
          *
-         * @param why in Patroni's words, with what to do where that is known
+         * @param why the reason, in Patroni's words if it answered, with the remedy if one is known
          */
         record Refused(String why) implements Answer {}
 
-        /** It may have been taken up or not: Patroni's keys tell. */
+        /** Patroni may or may not have accepted the request. Its keys in etcd will show which. */
         record Unknown(String why) implements Answer {}
     }
 }

@@ -47,16 +47,19 @@ final class PatroniDrain {
                                 .onlyWhilePaused();
     }
 
-    /** The report with the line for the request's options, if it has any. */
+    /**
+     * Returns the pre-flight report with an added line for the request's drain options, if it has
+     * any.
+     */
     SwitchoverReport described(SwitchoverReport report) {
         return plan == null ? report : report.with(plan.check());
     }
 
-    /** Returns once Patroni may be asked. */
+    /** Waits until the pools are paused, so that the switchover may be requested from Patroni. */
     void await(PoolPauses.Look look, Epoch epoch, NodeAddress leader) throws GivenUp {
         Duration pause = plan == null ? context.timing().switchover() : plan.pause();
         Set<String> missing = look.missing(context.spec(), epoch, Deadline.after(pause));
-        // The wait may have outlasted the lease (I1).
+        // // The lease may have expired during the wait (I1).
         context.guard().check(context.timing().step());
         if (missing.isEmpty() || (plan != null && plan.terminate() && queue(missing))) {
             return;
@@ -68,7 +71,10 @@ final class PatroniDrain {
                         plan == null ? DrainPlan.ADVICE : plan.advice()));
     }
 
-    /** Whether these pools queue new transactions, and only wait for running ones. */
+    /**
+     * Returns whether these pools already queue new transactions, and are only waiting for running
+     * ones to end.
+     */
     private boolean queue(Set<String> pools) {
         Map<String, PoolReachability> seen = decider.pools().now();
         return context.spec().pools().stream()

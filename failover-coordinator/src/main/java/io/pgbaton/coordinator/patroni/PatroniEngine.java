@@ -38,22 +38,26 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Beside Patroni: Patroni decides who leads, promotes, and brings old primaries back. pgbaton reads
- * its keys, proves by SQL who takes writes, and leads the clients there. It never writes Patroni's
- * keys, changes no setting, fences and promotes nobody (docs/patroni.md).
+ * Manages a cluster that runs under Patroni. Patroni elects the leader, promotes it, and rejoins
+ * old primaries. pgbaton reads Patroni's keys, verifies by SQL which node accepts writes, and
+ * routes clients to that node. It never writes Patroni's keys, changes a setting, or fences or
+ * promotes a node (docs/patroni.md).
  *
  * <ol>
- *   <li>The write role leaves the primary, or has left it ({@link LeaderDeparture}): a journal is
- *       opened, and the pools hold their clients back.
- *   <li>Patroni's leader key names a node, and that node takes writes by its own word.
- *   <li>Its epoch is sealed, and the pools lead there.
+ *   <li>When the primary is losing the leader role or has lost it ({@link LeaderDeparture}), a
+ *       journal is opened, and the pools pause their clients.
+ *   <li>Patroni's leader key names a node, and that node confirms that it accepts writes.
+ *   <li>The new epoch is sealed, and the pools route to that node.
  * </ol>
  */
 public final class PatroniEngine implements Engine {
 
     private static final Logger LOG = Logger.getLogger(PatroniEngine.class);
 
-    /** Between two looks at what else there is to do while the role moves. */
+    /**
+     * How long one round waits for Patroni's new leader before the decider attends to its other
+     * work.
+     */
     private static final Duration SLICE = Duration.ofMillis(500);
 
     private static final int TRIES = 3;
@@ -73,12 +77,12 @@ public final class PatroniEngine implements Engine {
 
     private boolean calm;
 
-    /** The wait for Patroni takes many rounds, and is timed as one step. */
+    /** Times the wait for Patroni as one step, although it spans many rounds. */
     private @Nullable StepTimes times;
 
     private Epoch timed = Epoch.NONE;
 
-    /** Why the cluster could not be adopted, as it was told last. */
+    /** The last reported reason why the cluster could not be adopted. */
     private String refused = "";
 
     public PatroniEngine(
@@ -152,7 +156,10 @@ public final class PatroniEngine implements Engine {
         }
     }
 
-    /** Nobody has dialled it before: that it is slow once is no refusal. */
+    /**
+     * Checks whether a member accepts writes, in up to three attempts. This is the first connection
+     * to it, and one slow response should not cause the adoption to be refused.
+     */
     private WriteProof.Answer firstAnswer(PatroniMember member) {
         WriteProof.Answer answer = proof.ask(member.node().address());
         for (int tried = 1;
@@ -187,7 +194,10 @@ public final class PatroniEngine implements Engine {
         refusals.tell(Epoch.FIRST, Veto.NOT_ADOPTABLE, why, Map.of());
     }
 
-    /** None: pgbaton only looks, over a session of its own. */
+    /**
+     * Returns no logins to keep sessions open for: with Patroni, pgbaton only reads from the nodes,
+     * over a separate session.
+     */
     @Override
     public List<Login> kept() {
         return List.of();
@@ -233,10 +243,12 @@ public final class PatroniEngine implements Engine {
                     evidence,
                     StreamingStandbys.ofAnySlot(spec(), evidence),
                     Set.of());
-            // A move that was asked for may be due at any moment.
+            // // Keep the rounds frequent while Patroni has a switchover request: it may become due
+            // at any moment.
             calm = judgement.verdict() instanceof Verdict.Healthy && state.get().move() == null;
             if (calm) {
-                // Patroni itself chooses who acknowledges, and changes that when a standby is lost.
+                // // Patroni chooses the synchronous standbys itself, and replaces one that is
+                // lost.
                 news.foreseen(
                         topology,
                         evidence,
@@ -298,7 +310,10 @@ public final class PatroniEngine implements Engine {
         return times;
     }
 
-    /** Whether the old primary, which still leads, may have its clients back. */
+    /**
+     * Returns whether clients may be resumed on the old primary, which still holds Patroni's leader
+     * key.
+     */
     private boolean settled(Journal open, Topology before) {
         Judgement judgement = Judge.judge(spec(), before, decider.evidence().now());
         Instant now = context.clock().instant();

@@ -12,8 +12,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the keys of one Patroni cluster: a watch for the moment, a list each 2 s for certainty.
- * It writes nothing. {@link #now} is used by one thread; changes come in on others.
+ * Tracks the etcd keys of one Patroni cluster, with a watch for prompt updates and a full read
+ * every 2 s in case the watch misses one. Never writes to etcd. {@link #now} is used by one thread;
+ * changes arrive on other threads.
  */
 public final class PatroniFeed implements AutoCloseable {
 
@@ -24,11 +25,11 @@ public final class PatroniFeed implements AutoCloseable {
     private final AtomicInteger changes = new AtomicInteger();
     private @Nullable State state;
 
-    /** As the keys were after so many changes. */
+    /** The state parsed from Patroni's keys, and the value of the change counter at that time. */
     private record State(int changes, PatroniState patroni) {}
 
     /**
-     * Reads nothing yet.
+     * Creates the feed without reading from etcd.
      *
      * @param onChange called when a key has changed; must not block
      */
@@ -45,12 +46,12 @@ public final class PatroniFeed implements AutoCloseable {
                         });
     }
 
-    /** What the keys begin with. */
+    /** Returns the common prefix of this Patroni cluster's keys. */
     public String prefix() {
         return prefix;
     }
 
-    /** As the keys are now; empty until they were read once. */
+    /** Returns the current state of Patroni's keys, or empty until they have been read once. */
     public Optional<PatroniState> now() {
         replica.readEach(LIST_EVERY);
         if (!replica.loaded()) {
@@ -69,8 +70,9 @@ public final class PatroniFeed implements AutoCloseable {
     }
 
     /**
-     * Why Patroni's keys cannot be read, and what to do; empty where they can, or where etcd does
-     * not answer at all. What was read before is old then.
+     * Returns why etcd denies access to Patroni's keys, with the remedy. While access is denied,
+     * {@link #now} returns stale data. Returns empty if the keys can be read, or if etcd does not
+     * respond at all.
      */
     public Optional<String> unread() {
         return Optional.ofNullable(replica.refusal())
@@ -80,9 +82,9 @@ public final class PatroniFeed implements AutoCloseable {
                                         .formatted(why, prefix));
     }
 
-    /** That nobody leads the cluster at these keys, and what to do. */
+    /** Returns a message saying that Patroni has no leader under this prefix, with the remedy. */
     public String leaderless() {
-        // With Citus the number of a group stands between (patroni/dcs/__init__.py, client_path).
+        // // With Citus, a group number follows the prefix (patroni/dcs/__init__.py, client_path).
         boolean groups =
                 replica.below(prefix).stream()
                         .map(entry -> entry.path().substring(prefix.length()))

@@ -20,12 +20,15 @@ import java.util.concurrent.ExecutionException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/** Patroni's REST API over HTTP. Blocks. */
+/** A blocking HTTP client for Patroni's REST API. */
 public final class PatroniHttp implements PatroniApi {
 
     private static final Duration CONNECT = Duration.ofSeconds(2);
 
-    /** Patroni answers when the new leader is there, at the latest after its ttl. */
+    /**
+     * The timeout of a switchover request. Patroni responds once there is a new leader, at the
+     * latest after its {@code ttl}.
+     */
     private static final Duration ANSWER = Duration.ofSeconds(45);
 
     private static final int LONGEST = 300;
@@ -33,7 +36,7 @@ public final class PatroniHttp implements PatroniApi {
     private final TlsFiles tls;
     private final Duration patience;
 
-    /** Opens nothing yet. */
+    /** Creates the client without opening a connection. */
     public PatroniHttp(TlsFiles tls) {
         this(tls, ANSWER);
     }
@@ -47,8 +50,8 @@ public final class PatroniHttp implements PatroniApi {
     public Answer switchover(
             ServerAddress api, ClusterSpec.@Nullable Role login, String from, String to) {
         String wish = Json.write(Map.of("leader", from, "candidate", to));
-        // One client for each request: they are rare, and certificates may have been replaced
-        // since.
+        // // Use a new client for each request: requests are rare, and the certificates may have
+        // been replaced since the last one.
         try (BoundedHttp http = new BoundedHttp(tls.context(), CONNECT)) {
             String authorization = login == null ? null : basic(login);
             return answer(
@@ -90,7 +93,10 @@ public final class PatroniHttp implements PatroniApi {
                 .POST(HttpRequest.BodyPublishers.ofString(wish));
     }
 
-    /** Without a connection nothing was sent. What breaks later may have been taken up. */
+    /**
+     * Classifies a failed request. If no connection was established, nothing was sent and the
+     * request counts as refused. After any later failure, Patroni may have accepted it.
+     */
     static Answer failed(ServerAddress api, Throwable failure) {
         return switch (failure) {
             case ConnectException refused ->
@@ -131,7 +137,10 @@ public final class PatroniHttp implements PatroniApi {
         };
     }
 
-    /** Which of its two reasons for 403 it has (patroni/api.py, check_access). */
+    /**
+     * Returns the remedy for HTTP 403, for which Patroni has two causes: the client certificate and
+     * the allowlist (patroni/api.py, check_access).
+     */
     private static String advice(String said) {
         return said.contains("certificate")
                 ? "name certificate and key in spec.patroni of the cluster file"

@@ -17,12 +17,16 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Between moves of a Patroni cluster: keeps in pgbaton's store who the members are and whose
- * acknowledgement commits wait for, and tells of what Patroni does not put right.
+ * Routine maintenance of a Patroni cluster between failovers and switchovers. Records the members
+ * and the synchronous standbys in pgbaton's etcd keys, and raises alerts for problems that Patroni
+ * does not fix.
  */
 final class PatroniMaintenance {
 
-    /** Patroni names another synchronous standby by then, as after each failover. */
+    /**
+     * How long a synchronous standby may be missing before the alert is raised. Patroni normally
+     * names another within this time, as it does after each failover.
+     */
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final RecoveryContext context;
@@ -48,7 +52,9 @@ final class PatroniMaintenance {
     }
 
     /**
-     * @param unread why Patroni's keys cannot be read any more
+     * Runs one round of maintenance.
+     *
+     * @param unread why Patroni's keys can no longer be read, or empty if they can
      */
     void keep(Topology topology, PatroniState patroni, Evidence evidence, Optional<String> unread) {
         members(patroni);
@@ -76,7 +82,11 @@ final class PatroniMaintenance {
         }
     }
 
-    /** With {@code synchronous_mode_strict} commits wait instead, which is told as no-writes. */
+    /**
+     * Raises the alert {@code degraded} if {@code synchronous_mode} is on but there is no
+     * synchronous standby. With {@code synchronous_mode_strict}, commits wait instead, which the
+     * alert {@code no-writes} reports.
+     */
     private void degraded(Topology topology, PatroniState patroni) {
         Alert degraded = Alert.ofCluster(context, "degraded");
         boolean alone = patroni.synchronous() && !patroni.strict() && patroni.sync().isEmpty();
@@ -93,8 +103,9 @@ final class PatroniMaintenance {
     }
 
     /**
-     * A member that is gone stays in the list, so that it is watched and shown as down, until
-     * another one has its address, or the cluster file is applied anew.
+     * Records Patroni's members as the cluster's nodes. A member that has disappeared stays in the
+     * list, so that it is monitored and shown as down, until another member has its address or the
+     * cluster file is applied again.
      */
     void members(PatroniState patroni) {
         List<ClusterSpec.Node> nodes =

@@ -19,11 +19,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands against asking Patroni for a switchover: what is found here costs no client anything.
- * Pure.
+ * The pre-flight checks for a switchover by Patroni. They find blockers before any client is
+ * paused, and have no side effects.
  *
- * @param hold the hold in force; null: none
- * @param pools by name, what the monitors saw of them lately
+ * @param hold the active hold, or null if there is none
+ * @param pools the health-monitors' recent observations of each pool, by pool name
  */
 public record PatroniPreflight(
         ClusterSpec spec,
@@ -35,9 +35,10 @@ public record PatroniPreflight(
         Map<String, PoolReachability> pools) {
 
     /**
-     * The report.
+     * Runs the checks and returns their report.
      *
-     * @param wanted the member that was asked for; null: the best of those that could
+     * @param wanted the requested candidate, or null to choose the eligible member with the least
+     *     lag
      */
     public SwitchoverReport report(@Nullable String wanted) {
         SortedMap<String, String> against = new TreeMap<>();
@@ -103,7 +104,10 @@ public record PatroniPreflight(
                 .objection();
     }
 
-    /** By the primary's walsenders, which Patroni names after its members. */
+    /**
+     * Returns a member's replication lag according to the primary's walsenders, which Patroni names
+     * after its members.
+     */
     private Optional<Long> lag(String member) {
         return evidence.lag(primary, member);
     }

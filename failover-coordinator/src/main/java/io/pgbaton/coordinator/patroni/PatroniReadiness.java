@@ -35,14 +35,18 @@ import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
 /**
- * Calls a person where a Patroni cluster could not fail over, or only badly: by Patroni's keys with
- * each look, and by what its servers say of their files and their WAL now and then.
+ * Raises the alert {@code not-ready} if a failover of a Patroni cluster would fail or cause
+ * problems. Checks Patroni's keys in every round, and periodically queries the servers about their
+ * configuration files and retained WAL.
  */
 final class PatroniReadiness {
 
     private static final Logger LOG = Logger.getLogger(PatroniReadiness.class);
 
-    /** A reload, or a pause for one command, is over by then. */
+    /**
+     * How long a problem must persist before the alert is raised. A reload, or a pause of Patroni
+     * for one command, ends within this time.
+     */
     static final Duration LASTING = Duration.ofSeconds(15);
 
     private static final Duration EVERY = Duration.ofSeconds(20);
@@ -67,9 +71,10 @@ final class PatroniReadiness {
     }
 
     /**
-     * While the primary leads; never waits.
+     * Checks readiness without blocking. Called while the recorded primary is Patroni's leader.
      *
-     * @param unread why Patroni's keys cannot be read any more: then pools would not follow it
+     * @param unread why Patroni's keys can no longer be read, or empty if they can; without them,
+     *     the pools would not be rerouted after a failover
      */
     void look(Topology topology, PatroniState patroni, Optional<String> unread) {
         if (since.due(this, EVERY)) {
@@ -90,7 +95,10 @@ final class PatroniReadiness {
         }
     }
 
-    /** One that does not answer is told by others. */
+    /**
+     * Queries each server and each member's REST API for problems. A server that does not respond
+     * is skipped, because other alerts report it.
+     */
     private void ask(PatroniState patroni) {
         Map<String, List<Defect>> found = new TreeMap<>();
         Map<String, NodeProfile> profiles = new TreeMap<>();

@@ -25,24 +25,24 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Brings an open journal of a Patroni cluster to its end, while clients queue: waits until Patroni
- * has a leader, has that one prove that it takes writes, and seals it. Nothing is done to a node or
- * to Patroni. Used by one thread.
+ * Completes an open journal of a Patroni cluster while clients are queued: waits until Patroni has
+ * a leader, verifies that the leader accepts writes, and seals the epoch. Changes nothing on a node
+ * or in Patroni. Used by one thread.
  */
 public final class PatroniRecovery {
 
     private static final Duration LOOK = Duration.ofMillis(5);
 
-    /** What came of a look for the leader. */
+    /** The result of a check for Patroni's leader. */
     public sealed interface Found {
 
-        /** One is proven and sealed: this is the topology now. */
+        /** A leader was verified and its epoch is sealed, with this topology. */
         record Leader(Topology topology) implements Found {}
 
         /**
-         * Nobody is proven yet, and the journal stays open.
+         * No leader has been verified yet, and the journal stays open.
          *
-         * @param why with what to do where that lasts
+         * @param why the reason, with the remedy in case it persists
          */
         record Nobody(String why) implements Found {}
     }
@@ -61,10 +61,11 @@ public final class PatroniRecovery {
     }
 
     /**
-     * Looks for so long.
+     * Polls for a verified leader for at most {@code patience}, and seals the epoch if there is
+     * one.
      *
-     * @param settled whether the old primary, should it still lead, is to be taken back: it is not
-     *     missed, and nobody has asked for its role
+     * @param settled whether to re-adopt the old primary if it is still the leader: it has not been
+     *     judged failed, and no switchover is pending
      */
     public Found follow(
             Journal open,
@@ -118,7 +119,10 @@ public final class PatroniRecovery {
         };
     }
 
-    /** The only member that is left: the others may come back, and no commit waits for them. */
+    /**
+     * Returns the quorum rule for a leader that is the only remaining member. The previous nodes
+     * stay listed because they may come back, but no commit waits for them (n = 0).
+     */
     private static DurabilityRule alone(Epoch epoch, String leader, Topology before) {
         SortedSet<String> others = new TreeSet<>(before.rule().voters());
         others.add(before.primary());

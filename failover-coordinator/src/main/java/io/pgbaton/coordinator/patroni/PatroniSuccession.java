@@ -9,11 +9,14 @@ import io.pgbaton.operations.patroni.PatroniMember;
 import io.pgbaton.operations.patroni.PatroniState;
 import java.util.List;
 
-/** Whom Patroni would let lead next. Pure. */
+/** Predicts which members Patroni could promote next. Has no side effects. */
 final class PatroniSuccession {
     private PatroniSuccession() {}
 
-    /** Whom Patroni would let lead, were this what the vantages tell. */
+    /**
+     * Returns the members that Patroni could promote, given these observations by the
+     * health-monitors.
+     */
     static Forecast.Succession of(
             ClusterSpec spec, String primary, PatroniState patroni, Evidence evidence) {
         if (patroni.paused()) {
@@ -36,7 +39,7 @@ final class PatroniSuccession {
                 : new Forecast.Succession.Of(able);
     }
 
-    /** What Patroni's keys say of a member as the next primary. */
+    /** Returns whether Patroni's keys allow a member to become the next primary. */
     static Eligibility eligibility(PatroniState patroni, String member, String primary) {
         PatroniMember found = patroni.members().get(member);
         return Eligibility.member(

@@ -25,14 +25,18 @@ import java.util.concurrent.Executor;
 import org.jboss.logging.Logger;
 
 /**
- * Serves requests for a planned switchover of a Patroni cluster: checks, has the pools hold their
- * clients back, and asks Patroni. What comes of it is found in Patroni's keys.
+ * Handles requests for a planned switchover of a Patroni cluster: runs the pre-flight checks,
+ * pauses the pools' clients, and sends the request to Patroni. The outcome is read from Patroni's
+ * keys.
  */
 final class PatroniSwitchovers {
 
     private static final Logger LOG = Logger.getLogger(PatroniSwitchovers.class);
 
-    /** Patroni answers when all is over: that is waited for beside the decider's own thread. */
+    /**
+     * Runs the request to Patroni outside the decider's thread, because Patroni responds only when
+     * the switchover has ended.
+     */
     private static final Executor BESIDE =
             task -> Thread.ofVirtual().name("patroni-switchover").start(task);
 
@@ -62,12 +66,18 @@ final class PatroniSwitchovers {
         this.answers = new SwitchoverAnswers(context, book);
     }
 
-    /** Whether Patroni has not answered yet, or its refusal is not on record. */
+    /**
+     * Returns whether Patroni has not yet responded to the switchover request, or has refused it
+     * and the journal does not say so yet.
+     */
     boolean underWay(Journal open) {
         return !asked.isDone() || refusal(open).isPresent();
     }
 
-    /** No journal is open: answers for what ran, then checks and begins what is due. */
+    /**
+     * Handles the current switchover request while no journal is open: records the result of one
+     * that has run, refuses an expired one, or checks and starts one that is due.
+     */
     void serve(Topology topology, PatroniState patroni, Judgement judgement, Evidence evidence) {
         Optional<SwitchoverRequest> request = book.requests().switchover();
         if (request.isEmpty() || request.get().over()) {
@@ -140,13 +150,19 @@ final class PatroniSwitchovers {
         }
     }
 
-    /** Why stands in the journal, for whoever asked: the old primary has its clients back next. */
+    /**
+     * Aborts the switchover, and records the reason in the journal for the requester. Clients are
+     * then resumed on the old primary.
+     */
     private void giveUp(Journal open, String why) {
         LOG.warnf("switchover given up epoch=%s cause=%s", open.epoch(), why);
         book.write(open.with(new Journal.Step(Journal.GIVEN_UP, now(), 0, why)));
     }
 
-    /** Puts on record that Patroni refused, once it has. */
+    /**
+     * Records in the journal that Patroni has refused the switchover, if it has, and returns the
+     * current journal.
+     */
     Journal told(Journal open) {
         return refusal(open)
                 .map(why -> open.with(new Journal.Step(Journal.GIVEN_UP, now(), 0, why)))

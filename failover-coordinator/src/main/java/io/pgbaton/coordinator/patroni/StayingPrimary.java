@@ -7,19 +7,24 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Whether the old primary, which has Patroni's leader key still, is to have its clients back. Pure.
+ * Decides whether paused clients may be resumed on the old primary while it still holds Patroni's
+ * leader key. Has no side effects.
  */
 public final class StayingPrimary {
 
-    /** Patroni needs a moment from a request to the key that tells of it. */
+    /**
+     * How long Patroni may take from receiving a switchover request to writing the key that
+     * announces it.
+     */
     static final Duration NOTICE = Duration.ofSeconds(5);
 
     private StayingPrimary() {}
 
     /**
-     * Not while it is missed, nor while Patroni is about to move its role.
+     * Returns whether clients may be resumed on the old primary. They may not while it is judged
+     * failed, or while Patroni may be about to switch over.
      *
-     * @param open why the clients wait
+     * @param open the journal for which the clients are paused
      */
     public static boolean serves(
             Journal open, PatroniState patroni, Judgement judgement, Instant now) {

@@ -7,12 +7,15 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Told when clients of a Patroni cluster have waited for a while, and no leader is proven to take
- * writes.
+ * Raises the alert {@code leader-unproven} when the clients of a Patroni cluster have waited for a
+ * minute and no leader has been verified to accept writes.
  */
 final class UnprovenLeaderAlert {
 
-    /** After a crash Patroni waits for its {@code ttl}, of 30 s mostly. */
+    /**
+     * How long clients wait before the alert is raised. After a crash of the leader, Patroni waits
+     * for its {@code ttl}, usually 30 s.
+     */
     static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Alert alert;
@@ -27,10 +30,11 @@ final class UnprovenLeaderAlert {
     }
 
     /**
-     * With each look that found nobody.
+     * Notes that a check found no verified leader, and raises the alert if it is due.
      *
-     * @param why with what to do about it
-     * @param forGood whether nobody comes by itself: then there is nothing to wait for
+     * @param why the reason, with the remedy
+     * @param forGood whether no leader will be elected without an operator; if so, the alert is
+     *     raised immediately
      */
     void look(String why, boolean forGood) {
         Duration lasts = since.lasts(this, true);
@@ -39,7 +43,7 @@ final class UnprovenLeaderAlert {
         }
     }
 
-    /** Somebody is proven to lead. */
+    /** Resolves the alert, because a leader has been verified. */
     void clear() {
         since.lasts(this, null);
         alert.clear();

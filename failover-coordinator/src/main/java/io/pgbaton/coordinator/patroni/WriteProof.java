@@ -11,31 +11,34 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a node itself whether it takes writes, again and again over one session. Patroni's leader
- * key comes before the promotion, by milliseconds or for as long as a restore_command hangs. Used
- * by one thread.
+ * Asks a node directly whether it accepts writes, reusing one session for repeated checks.
+ * Patroni's leader key is not enough: it is written before the promotion, which follows after
+ * milliseconds, or much later if a {@code restore_command} hangs. Used by one thread.
  */
 public final class WriteProof implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-    /** A node that is neither in recovery nor read-only tells its timeline by its WAL's name. */
+    /**
+     * Selects the name of the current WAL file, which contains the timeline, or null if the node is
+     * in recovery or read-only.
+     */
     private static final String QUESTION =
             """
             select case when not pg_is_in_recovery()
                          and current_setting('default_transaction_read_only') = 'off'
                         then pg_walfile_name(pg_current_wal_insert_lsn()) end""";
 
-    /** What is known of a node then. */
+    /** The result of asking a node whether it accepts writes. */
     public sealed interface Answer {
 
-        /** It takes writes on this timeline. */
+        /** The node accepts writes on this timeline. */
         record Writes(int timeline) implements Answer {}
 
         /**
-         * It does not, or has not said so.
+         * The node does not accept writes, or could not be queried.
          *
-         * @param why with what to do where that lasts
+         * @param why the reason, with the remedy in case it persists
          */
         record Unproven(String why) implements Answer {}
     }
@@ -50,7 +53,7 @@ public final class WriteProof implements AutoCloseable {
         this.role = role;
     }
 
-    /** Whether the node takes writes. */
+    /** Checks whether the node accepts writes. */
     public Answer ask(NodeAddress node) {
         try {
             Rows answer = open(node).query(QUESTION, PATIENCE);

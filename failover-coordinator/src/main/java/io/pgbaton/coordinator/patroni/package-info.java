@@ -1,4 +1,7 @@
-/** What Patroni says of a cluster that it runs, and what follows from it for pgbaton. */
+/**
+ * Support for Patroni clusters: reads the cluster state from Patroni, and derives pgbaton's
+ * topology and alerts from it.
+ */
 @NullMarked
 package io.pgbaton.coordinator.patroni;
 

@@ -23,27 +23,34 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes over a cluster that stands: promise everywhere, slots of the epoch, standbys follow through
- * them under their own names, names armed on all and confirmed, marker, topology. Every step can be
- * done again; until the topology is written nothing is decided by it.
+ * Starts managing a running cluster. Raises the promise on the primary and the voters, creates the
+ * epoch's replication slots, makes the voters stream through them under their own names, sets and
+ * confirms {@code synchronous_standby_names}, and writes the marker and then the topology. Every
+ * step can be repeated; no decision depends on the adoption until the topology is written.
  */
 public final class Adoption {
 
     /**
-     * For a look at nodes that this process has never dialled: what it says first to those who have
-     * just declared a cluster is to be no time-out.
+     * The timeout for surveying nodes to which this process has never connected. It is generous, so
+     * that a user who has just declared a cluster does not get a timeout as the first response.
      */
     private static final Duration FIRST_LOOK = Duration.ofSeconds(5);
 
     private static final String FIRST = "adopted by `pgbaton apply`";
 
-    /** A step that did not end in time on a busy host is done again, as all of them can be. */
+    /**
+     * The number of attempts at an adoption. A step may time out on a busy host, and all steps can
+     * safely be repeated.
+     */
     private static final int TRIES = 3;
 
     private final RecoveryContext context;
     private final JournalBook book;
 
-    /** Has one voter follow the primary; why it does not, or null. */
+    /**
+     * Repoints one voter to the primary. Returns null on success, and otherwise the reason for the
+     * failure.
+     */
     @FunctionalInterface
     private interface Sending {
         @Nullable String send(String voter) throws NodeException;
@@ -54,7 +61,10 @@ public final class Adoption {
         this.book = book;
     }
 
-    /** Adopts a new cluster in epoch 1, or says why not; whoever calls tries again later. */
+    /**
+     * Adopts a new cluster in epoch 1, or returns the reason for refusing. The caller retries
+     * later.
+     */
     public Outcome adopt() {
         AdoptionPlan plan = AdoptionSurvey.survey(context.spec(), context.dialer(), FIRST_LOOK);
         return switch (plan) {
@@ -71,10 +81,10 @@ public final class Adoption {
     }
 
     /**
-     * Goes on with a cluster whose epochs the store has lost, or has only up to an older one: above
-     * every epoch that its nodes know of, with the primary that they prove.
+     * Resumes managing a cluster after etcd has lost its epochs, or the latest of them. Starts an
+     * epoch above all that the nodes know of, with the primary that the nodes' own records prove.
      *
-     * @param by who consents
+     * @param by the operator who consented
      */
     public Outcome goOn(String by) {
         AdoptionPlan plan = above(context.spec());
@@ -84,11 +94,11 @@ public final class Adoption {
     }
 
     /**
-     * Goes on with the data of an earlier moment, which all nodes have that are there, unless the
-     * order was taken back meanwhile.
+     * Resumes managing a cluster after an in-place restore (PITR), once all remaining nodes have
+     * the restored data, unless the restore has been canceled in the meantime.
      *
-     * @param nodes without those that its author said are gone
-     * @param without the nodes that have older data still
+     * @param nodes the cluster without the nodes that the requester declared gone
+     * @param without the nodes that still have the data from before the restore
      */
     public Outcome goOn(Restoration order, ClusterSpec nodes, Collection<String> without) {
         Instant until = order.until();
@@ -112,7 +122,11 @@ public final class Adoption {
                 Veto.ETCD_BEHIND, plan instanceof AdoptionPlan.Refused no ? no.nodes() : Map.of());
     }
 
-    /** Standbys are known to have the primary's line: those that follow it already, go on so. */
+    /**
+     * Adopts a cluster whose standbys are known not to have diverged from the primary, without
+     * comparing their WAL. A standby that already follows through this epoch's slot is not
+     * repointed.
+     */
     private Outcome standing(AdoptionPlan.Feasible plan, String why, Consumer<Topology> sealing) {
         DurabilityRule rule = plan.rule();
         NodeAccess access = access(rule);
@@ -137,7 +151,10 @@ public final class Adoption {
         }
     }
 
-    /** Standbys may follow nobody, or have another line: each is revoked and compared (I13). */
+    /**
+     * Adopts a cluster whose standbys may have no upstream or may have diverged. Each is revoked
+     * and compared with the primary before it is repointed (I13).
+     */
     private Outcome compared(AdoptionPlan.Feasible plan, String why) {
         DurabilityRule rule = plan.rule();
         NodeAccess access = access(rule);

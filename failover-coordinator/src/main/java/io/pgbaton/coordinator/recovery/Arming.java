@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Step 6 on the candidate (or on a primary that is re-adopted): the new rule's names before it can
- * take a single write (I6), no read-only default, and the slots of this epoch and no other (I13).
+ * Recovery step 6 (arm), on the candidate or on a primary that is being re-adopted. Sets {@code
+ * synchronous_standby_names} to the new quorum rule before the node can accept any write (I6),
+ * turns {@code default_transaction_read_only} off, and keeps only this epoch's replication slots
+ * (I13).
  */
 public final class Arming {
 
@@ -25,15 +27,18 @@ public final class Arming {
         this.access = access;
     }
 
-    /** Arms, and waits until the node has loaded it. */
+    /**
+     * Sets up the epoch's slots and applies the quorum rule, and waits until the node has loaded
+     * the new settings.
+     */
     void arm(ControlSession control, DurabilityRule rule) throws NodeException {
         slots(control, rule);
         names(control, rule);
     }
 
     /**
-     * All that a candidate must have before it is promoted. What else is to be done in its session
-     * is done while its postmaster reads the names; that they are loaded is the last look.
+     * Prepares a candidate for promotion. The settings are written first and checked last, so that
+     * the other work in this session overlaps with the postmaster's reload.
      */
     void armCandidate(ControlSession control, DurabilityRule rule) throws NodeException {
         write(control, rule);
@@ -42,7 +47,10 @@ public final class Arming {
         awaitLoaded(control, rule);
     }
 
-    /** The rule's names and no read-only default, loaded. */
+    /**
+     * Sets {@code synchronous_standby_names} to the quorum rule, turns {@code
+     * default_transaction_read_only} off, and waits until both are loaded.
+     */
     public void names(ControlSession control, DurabilityRule rule) throws NodeException {
         write(control, rule);
         awaitLoaded(control, rule);
@@ -74,9 +82,9 @@ public final class Arming {
     }
 
     /**
-     * The slots of the rule's epoch, for every other node; those that exist are left as they are.
-     * Slots of other epochs, or of nodes that are declared no more, hold WAL for nobody and use up
-     * max_replication_slots: they are dropped, unless somebody streams through them.
+     * Creates the missing replication slots of the rule's epoch, one for each other node. Drops
+     * inactive slots of other epochs and of nodes that are no longer declared, because they retain
+     * WAL needlessly and count against {@code max_replication_slots}.
      */
     public void slots(ControlSession control, DurabilityRule rule) throws NodeException {
         dropOthers(control, slotsOf(rule, access.spec().allNodes()));
@@ -100,8 +108,9 @@ public final class Arming {
     }
 
     /**
-     * The slots of the rule's epoch that are missing; each is synced to disk. Those of another
-     * site's nodes are made later: no recovery is to fail for want of room for them.
+     * Creates the missing slots of the rule's epoch; each is synced to disk. Slots for the other
+     * site's nodes are created later, so that a recovery never fails because they would exceed
+     * {@code max_replication_slots}.
      */
     private void makeSlots(ControlSession control, DurabilityRule rule) throws NodeException {
         control.execute(

@@ -7,8 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Work on a node that runs next to the decider's own thread, whose failure is that of {@link
- * #join}. What it made is closed with it, however late it is made.
+ * Work on a node that runs concurrently with the decider's thread. Its failure is thrown by {@link
+ * #join}. If its result is a {@link ControlSession}, closing the step closes that session, even if
+ * the work ends later.
  */
 final class AsyncStep<T> implements AutoCloseable {
 
@@ -16,7 +17,7 @@ final class AsyncStep<T> implements AutoCloseable {
 
     private AsyncStep() {}
 
-    /** Work that may fail as a node may. */
+    /** Work that may fail with a {@link NodeException}. */
     @FunctionalInterface
     interface Work<T> {
         T run() throws NodeException;
@@ -37,7 +38,10 @@ final class AsyncStep<T> implements AutoCloseable {
         return step;
     }
 
-    /** Its outcome; waits for it. The work bounds itself. */
+    /**
+     * Waits for the work to end, and returns its result. The wait has no timeout: the work must
+     * limit its own duration.
+     */
     T join() throws NodeException {
         try {
             return result.get();

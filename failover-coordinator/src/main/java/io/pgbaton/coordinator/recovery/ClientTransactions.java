@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The transactions that clients have open on a primary. Times are those of the primary's clock, in
- * its text form.
+ * Queries and terminates the transactions that clients have open on a primary. Times are timestamps
+ * from the primary's clock, in text form.
  */
 public final class ClientTransactions {
 
@@ -28,19 +28,21 @@ public final class ClientTransactions {
     private final String clients;
 
     /**
-     * @param ownRoles pgbaton's roles, whose sessions are no clients
+     * Creates the view of one primary's client transactions.
+     *
+     * @param ownRoles pgbaton's own roles, whose sessions do not count as clients
      */
     public ClientTransactions(Query query, List<String> ownRoles) {
         this.query = query;
         this.clients = clients(ownRoles);
     }
 
-    /** The roles that pgbaton uses in a streaming cluster. */
+    /** Returns the roles that pgbaton uses in a streaming cluster. */
     public static List<String> ownRoles(ClusterSpec spec) {
         return List.of(spec.credentials().control().user(), spec.credentials().monitor().user());
     }
 
-    /** The FROM and WHERE clauses that select the clients' sessions. */
+    /** Returns the FROM and WHERE clauses that select the clients' sessions. */
     static String clients(List<String> ownRoles) {
         return " from "
                 + ServerProcesses.ALL
@@ -49,7 +51,7 @@ public final class ClientTransactions {
                 + Sql.roles(ownRoles);
     }
 
-    /** The primary's time. */
+    /** Returns the current time by the primary's clock. */
     public String now() throws NodeException {
         return ago(Duration.ZERO);
     }
@@ -62,12 +64,15 @@ public final class ClientTransactions {
                         .single());
     }
 
-    /** Whether all transactions that had begun by that time have ended. */
+    /** Returns whether all transactions that had begun by the given time have ended. */
     public boolean ended(String begunBy) throws NodeException {
         return query.run("select not exists (select" + running(begunBy) + ")").isTrue();
     }
 
-    /** Names the oldest of the transactions that had begun by that time; empty if none is left. */
+    /**
+     * Describes the oldest of the running transactions that had begun by the given time. Returns
+     * empty if none is left.
+     */
     public Optional<String> describe(String begunBy) throws NodeException {
         Rows rows =
                 query.run(
@@ -95,15 +100,18 @@ public final class ClientTransactions {
         return Optional.of(String.join("; ", sessions));
     }
 
-    /** The reason to give up for the transactions that had begun by that time. */
+    /**
+     * Returns the message for aborting a switchover because transactions that had begun by the
+     * given time are still running.
+     */
     public String blocking(String begunBy) throws NodeException {
         return "a transaction does not end: " + describe(begunBy).orElse("it has just ended");
     }
 
     /**
-     * Terminates the sessions of the transactions that had begun by that time, except superusers',
-     * which the control role may not signal. It never cancels: a cancelled wait for a standby is
-     * reported to the client as a successful commit.
+     * Terminates the sessions whose transaction had begun by the given time, except those of
+     * superusers, which the control role may not signal. Never cancels a query: a canceled wait for
+     * a synchronous standby is reported to the client as a successful commit.
      */
     void terminate(String begunBy) throws NodeException {
         query.run(
@@ -113,7 +121,7 @@ public final class ClientTransactions {
                         + SUPERUSERS);
     }
 
-    /** Whether a superuser has one of the transactions that had begun by that time. */
+    /** Returns whether a superuser has a running transaction that had begun by the given time. */
     boolean ofSuperuser(String begunBy) throws NodeException {
         return query.run(
                         "select exists (select"
@@ -124,7 +132,9 @@ public final class ClientTransactions {
                 .isTrue();
     }
 
-    /** Terminates every client's session, which is the only way to reach a superuser's. */
+    /**
+     * Terminates all client sessions, which is the only way for pgbaton to terminate a superuser's.
+     */
     void terminateAll() throws NodeException {
         query.run("select pgbaton.terminate_clients()");
     }

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Collection;
 
 /**
- * Looks at a primary's walsenders: who streams, and has everyone who is connected flushed this?
- * [V6]
+ * Checks a primary's walsenders: which standbys are streaming, and whether every connected standby
+ * that can acknowledge commits has flushed a given position [V6].
  */
 public final class Confirmation {
 
@@ -20,7 +20,7 @@ public final class Confirmation {
         this.access = access;
     }
 
-    /** Whether these standbys stream under their names, within the bound. */
+    /** Waits until all these standbys stream under their own names. Returns false on timeout. */
     public boolean streaming(ControlSession primary, Collection<String> names)
             throws NodeException {
         return until(
@@ -33,9 +33,10 @@ public final class Confirmation {
     }
 
     /**
-     * Whether these, and every other walsender that may release a commit, report it flushed, within
-     * the bound. Who follows for reasons of his own, a consumer of changes or a backup, releases
-     * nobody: no names that his walsender has loaded have him.
+     * Waits until these standbys, and every other walsender that may release a commit, report the
+     * marker as flushed. Returns false on timeout. Other replication clients, such as a logical
+     * consumer or a backup, are ignored: they release no commits, because the {@code
+     * synchronous_standby_names} that their walsender has loaded does not list them.
      */
     boolean flushedByAll(ControlSession primary, Collection<String> names, Lsn marker)
             throws NodeException {
@@ -53,8 +54,9 @@ public final class Confirmation {
     }
 
     /**
-     * The process ids of all walsenders, separated by commas: by ids, since the server's clock may
-     * step. Whoever is forked later has the settings that the postmaster has.
+     * Returns the process IDs of all current walsenders, separated by commas. IDs are used instead
+     * of start times because the server's clock may jump. A walsender that is forked later inherits
+     * the postmaster's settings.
      */
     public String walsenders(ControlSession primary) throws NodeException {
         return String.valueOf(
@@ -66,13 +68,16 @@ public final class Confirmation {
     }
 
     /**
-     * Whether a rule change is confirmed: n of the new rule's voters have flushed the marker, so
-     * they have all that any rule acknowledged before it; and so has every walsender that was
-     * connected when the postmaster had loaded the new names, so none releases by the old ones any
-     * more. Whoever lags is terminated, and connects with the new names.
+     * Waits until a change of the quorum rule is confirmed, and returns false on timeout.
+     * Confirmation has two conditions. First, n voters of the new rule have flushed the marker, so
+     * they have every commit that any rule acknowledged before it. Second, so has every walsender
+     * that was connected when the postmaster had loaded the new {@code synchronous_standby_names},
+     * so none releases commits by the old value any more. A lagging walsender is terminated, and
+     * its standby reconnects under the new value.
      *
-     * @param named whom the old rule or the new one names; others need not report a position
-     * @param connected the {@link #walsenders} once the new names were loaded
+     * @param named the standbys listed in the old or the new rule; others need not report a
+     *     position
+     * @param connected the result of {@link #walsenders} after the new value was loaded
      */
     public boolean confirmed(
             ControlSession primary,
@@ -109,8 +114,9 @@ public final class Confirmation {
     }
 
     /**
-     * Whether a walsender may release a commit: what it found for itself in the names that it has
-     * loaded (SyncRepInitConfig; SyncRepReleaseWaiters does nothing at priority 0).
+     * Returns an SQL condition that is true for a walsender that may release a commit. Each
+     * walsender computes its {@code sync_priority} from the {@code synchronous_standby_names} that
+     * it has loaded itself (SyncRepInitConfig; SyncRepReleaseWaiters does nothing at priority 0).
      */
     private static String counts(Collection<String> named) {
         return "(sync_priority > 0 or application_name in " + Sql.literals(named) + ")";

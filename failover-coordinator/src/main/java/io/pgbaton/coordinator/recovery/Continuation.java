@@ -22,8 +22,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Steps 6 to 9: what follows once a candidate stands in the journal, by the decider that chose it
- * or by a successor. Each step looks first, so that it can be done again (I10).
+ * Recovery steps 6 to 9 (arm, promote, repoint, seal), which follow the choice of a candidate. Run
+ * by the decider that chose it, or by a successor. Each step checks the current state first, so
+ * that it can be repeated (I10).
  */
 final class Continuation {
 
@@ -34,7 +35,8 @@ final class Continuation {
     private final Promotion promotion;
 
     /**
-     * Whether the old primary is looked at as well: not in the first run, which clients wait for.
+     * Whether this run resumes a journal that already has a candidate. Only then is the old primary
+     * also checked and repointed; the first run skips it, because clients are waiting.
      */
     private boolean again;
 
@@ -47,9 +49,10 @@ final class Continuation {
     }
 
     /**
-     * By the decider that chose: the candidate's session is still open from the revocation.
+     * Runs steps 6 to 9 directly after the choice, in the candidate's session that is still open
+     * from the revocation.
      *
-     * @param chosen with the candidate, and not written yet
+     * @param chosen the journal with the candidate, not yet written to etcd
      */
     Outcome fresh(Journal chosen, ParallelRevocation revocation) {
         String node = candidate(chosen).node();
@@ -58,7 +61,8 @@ final class Continuation {
             throw new IllegalStateException(node + " was chosen, but is not revoked");
         }
         try {
-            // One that would acknowledge alone is armed only once its rule is on record (I6).
+            // // Arm in parallel with the journal write, unless n = 0: a candidate that would
+            // acknowledge commits alone is armed only once its rule is recorded (I6).
             AsyncStep<Boolean> early =
                     candidate(chosen).rule().synchronous() ? arming(chosen, standby) : null;
             Journal promoting = book.write(times.into(chosen));
@@ -75,8 +79,8 @@ final class Continuation {
     }
 
     /**
-     * With a journal that has a candidate already: what it was sent is unknown until it is looked
-     * at.
+     * Resumes a journal that already has a candidate. Inspects the candidate first, because it is
+     * unknown which statements an earlier run has sent to it.
      */
     Outcome of(Journal journal, ParallelRevocation revocation) {
         again = true;
@@ -96,8 +100,8 @@ final class Continuation {
         Fork fork = candidate(journal).fork();
         if (promotion.look(control) instanceof Promotion.State.Writable(int timeline)) {
             if (timeline <= fork.timeline()) {
-                // Killed in mid-promotion: writable on the old timeline [T10]. Recloned, never
-                // continued.
+                // // The candidate was killed during promotion, and is writable on the old timeline
+                // [T10]. It must be re-cloned; its promotion is never continued.
                 return open(journal, Veto.CANDIDATE_LOST, "was killed in mid-promotion");
             }
             if (!fork.isLeftBy(history(control, timeline))) {
@@ -112,8 +116,9 @@ final class Continuation {
             return open(journal, Veto.CANDIDATE_LOST, String.valueOf(e.getMessage()));
         } catch (NodeException e) {
             if (e.kind() == NodeException.Kind.SQL) {
-                // A promotion is under way, which the pause refuses: it will be seen. Whoever sent
-                // it may have done so before the node was armed.
+                // // Pausing replay fails while a promotion is in progress, so wait for the
+                // timeline switch. Then arm again: the promotion may have been sent before the node
+                // was armed.
                 int timeline = promotion.awaitSwitch(control, fork);
                 return promotedAnew(journal, control, timeline, revocation);
             }
@@ -145,8 +150,8 @@ final class Continuation {
     }
 
     /**
-     * Step 6, begun beside the journal's word that a promotion may be sent: that is sent once both
-     * have ended.
+     * Starts step 6 (arm) on another thread, so that it can overlap with journaling PROMOTING. The
+     * promotion is sent only after both have completed.
      */
     private AsyncStep<Boolean> arming(Journal journal, Standby standby) {
         Journal.Candidate candidate = candidate(journal);
@@ -158,7 +163,10 @@ final class Continuation {
                 });
     }
 
-    /** Steps 7 to 9, of a candidate that stands in the store's journal. */
+    /**
+     * Waits for the arming, then runs steps 7 to 9 (promote, repoint, seal). The candidate must
+     * already be recorded in the journal in etcd.
+     */
     private Outcome promoteAndSeal(
             Journal journal,
             Standby standby,
@@ -183,9 +191,10 @@ final class Continuation {
     }
 
     /**
-     * It was promoted before, in this epoch or in one that was given up, and may have followers
-     * from then: they may acknowledge as soon as it has this rule, so the journal says SEALING
-     * first (docs/decisions/0045).
+     * Continues with a candidate that was already promoted, in this epoch or in an abandoned one.
+     * Standbys may still follow it from then, and can acknowledge commits as soon as it has the new
+     * quorum rule. SEALING is therefore journaled before the candidate is armed
+     * (docs/decisions/0045).
      */
     private Outcome promotedAnew(
             Journal found, ControlSession control, int timeline, ParallelRevocation revocation)
@@ -199,11 +208,12 @@ final class Continuation {
     }
 
     /**
-     * Steps 8 and 9. The marker is written while the others are sent to the new primary: it is
-     * proven by those of them that have it, whichever came first.
+     * Runs steps 8 and 9 (repoint, seal). The marker is written while the standbys are being
+     * repointed to the new primary; their acknowledgement proves it in either order.
      *
-     * @param replication a look at the promoted node; one from before its promotion will do, the
-     *     history is read from a file (PostgreSQL, walsender.c, SendTimeLineHistory)
+     * @param replication a replication session to the promoted node; it may have been opened before
+     *     the promotion, because the timeline history is read from a file (PostgreSQL, walsender.c,
+     *     SendTimeLineHistory)
      */
     private Outcome promoted(
             Journal journal,
@@ -239,7 +249,8 @@ final class Continuation {
             marker = marking.write(control, rule);
             times.ended("mark", null);
         } finally {
-            // Whatever came of the marker: nobody is sent anywhere after this run.
+            // // Wait even if writing the marker failed, so that no standby is repointed after this
+            // run has ended.
             followers = sending.await();
         }
         times.ended("repoint", followers.toString());

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.recovery;
 
 import java.time.Duration;
 
-/** A moment by which several steps together must have ended, on the monotonic clock. */
+/** A time on the monotonic clock by which a sequence of steps must have ended. */
 public record Deadline(long nanos) {
 
     public static Deadline after(Duration bound) {
@@ -13,12 +13,12 @@ public record Deadline(long nanos) {
         return leftNanos() < 0;
     }
 
-    /** What is left of it; negative when it has passed. */
+    /** Returns the remaining time, which is negative once the deadline has passed. */
     long leftNanos() {
         return nanos - System.nanoTime();
     }
 
-    /** Looks again and again until then, at least once. */
+    /** Returns a poller that checks a condition until this deadline, and at least once. */
     public Poll poll() {
         return Poll.within(Duration.ofNanos(leftNanos()));
     }

@@ -12,21 +12,28 @@ import java.util.Set;
  */
 public interface Drain {
 
-    /** Step 1, in the locked session. Changes nothing. */
+    /**
+     * Runs switchover step 1 in the primary's locked session: waits for the running transactions to
+     * end. Changes nothing.
+     */
     void calm(Standstill standstill) throws NodeException, GivenUp;
 
     /** Runs once the switchover has a journal, before the pools pause. */
     default void beforePause(Standstill standstill) throws NodeException {}
 
     /**
-     * Step 3: returns once the pools are paused and the transactions have ended.
+     * Runs switchover step 3: waits until the pools are paused and the running transactions have
+     * ended.
      *
      * @return the deadline for steps 4 to 7
      */
     Deadline whilePaused(Standstill standstill, PoolPauses.Look pools, Epoch epoch)
             throws NodeException, GivenUp;
 
-    /** Without options: waits for the coordinator's deadline, and terminates nothing. */
+    /**
+     * Returns the behavior for a request without drain options: wait until the coordinator's
+     * switchover deadline, and terminate no session.
+     */
     static Drain usual(RecoveryContext context) {
         return new Drain() {
             @Override

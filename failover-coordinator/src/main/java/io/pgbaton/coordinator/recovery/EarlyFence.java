@@ -9,9 +9,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jboss.logging.Logger;
 
 /**
- * Step 2: the SQL fence and the cluster file's own command, beside the recovery and never waited
- * for. Once closed it sends no SQL any more, so that it can never undo a re-adoption that came
- * after it; what it had in flight ends with the next control session on that node (I11).
+ * Recovery step 2: fences the old primary by SQL and by the cluster file's {@code fence.command},
+ * concurrently with the recovery, which does not wait for the result. Once closed, this fence sends
+ * no more SQL, so it can never undo a later re-adoption. A statement that is still in flight is
+ * terminated by the next control session on that node (I11).
  */
 final class EarlyFence implements AutoCloseable {
 
@@ -26,9 +27,10 @@ final class EarlyFence implements AutoCloseable {
     }
 
     /**
-     * Starts to fence, unless the role is on its way back to that node, or it was chosen itself.
+     * Starts fencing the old primary, unless it is being re-adopted or is itself the candidate.
      *
-     * @param first whether the failover begins now: the command runs once
+     * @param first whether this is the first run of the failover; {@code fence.command} runs only
+     *     then
      */
     static EarlyFence start(NodeAccess access, Journal journal, boolean first) {
         Journal.Candidate candidate = journal.candidate();
@@ -51,25 +53,34 @@ final class EarlyFence implements AutoCloseable {
                 LOG.infof("old primary fenced by SQL node=%s", node);
             }
         } catch (NodeException | RuntimeException e) {
-            // A dead primary needs no SQL fence: this is the usual case.
+            // // This is the usual case: the old primary is dead, and needs no SQL fence.
             LOG.debugf("sql-fence not done node=%s cause=%s", node, e.getMessage());
         } finally {
             looked.complete(true);
         }
     }
 
-    /** Waits until it sends that node no SQL any more: the next session there would end it. */
+    /**
+     * Waits until the SQL fence has finished its attempt. A new control session on the old primary
+     * would otherwise terminate the fence's session.
+     */
     void awaitLooked() {
         looked.join();
     }
 
-    /** The old primary is to take the role back: the command is stopped as well. */
+    /**
+     * Stops the SQL fence and kills {@code fence.command}, because the old primary is to be
+     * re-adopted.
+     */
     void withdraw() {
         close();
         command.ifPresent(FenceCommand::withdraw);
     }
 
-    /** The run is over; a command goes on for its time. */
+    /**
+     * Stops the SQL fence at the end of a run. A running {@code fence.command} continues until it
+     * exits or times out.
+     */
     @Override
     public void close() {
         wanted.set(false);

@@ -3,18 +3,20 @@ package io.pgbaton.coordinator.recovery;
 import io.pgbaton.events.Event;
 import java.util.Optional;
 
-/** Takes the events that a decider publishes; never blocks, never fails. */
+/** Receives the events that a decider publishes. Never blocks or throws. */
 @FunctionalInterface
 public interface EventSink {
     void publish(Event event);
 
     /**
-     * An alert does not stand: ends it where an earlier decider had opened it. Said as often as one
-     * likes.
+     * Reports that an alert's condition is absent, which resolves the alert even if an earlier
+     * decider raised it. May be called any number of times.
      */
     default void clearAlert(String subject, String alert) {}
 
-    /** Why events do not reach Kafka although they should, and what to do; empty if they do. */
+    /**
+     * Returns why events are not reaching Kafka, with the remedy, or empty if there is no problem.
+     */
     default Optional<String> trouble() {
         return Optional.empty();
     }

@@ -7,8 +7,9 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Step 2 of those who can switch a host off: the cluster file's {@code fence.command}. Nobody waits
- * for it and no step rests on it.
+ * The optional part of recovery step 2: runs the cluster file's {@code fence.command}, for example
+ * to power off the old primary's host. The recovery does not wait for the command, and no step
+ * depends on it.
  */
 final class FenceCommand {
 
@@ -23,12 +24,12 @@ final class FenceCommand {
     }
 
     /**
-     * The command to run for this recovery, if there is one: against the old primary of a failover,
-     * and not while the role is on its way back to it.
+     * Returns the fence command to run against the old primary, if one is configured. It applies
+     * only to a failover, and not while the old primary is being re-adopted.
      *
-     * @param first whether the failover begins now. In a further run, of another decider or in an
-     *     epoch that takes over from one that was given up, the old primary may be back because it
-     *     is needed: as a voter, or to take the role again
+     * @param first whether this is the first run of the failover. The command is not repeated in a
+     *     later run (by another decider, or in an epoch that replaces an abandoned one), because
+     *     the old primary may have been brought back as a voter or for re-adoption
      */
     static Optional<FenceCommand> due(ClusterSpec spec, Journal journal, boolean first) {
         ClusterSpec.Command command = spec.fence();
@@ -41,7 +42,7 @@ final class FenceCommand {
         return Optional.of(new FenceCommand(command, spec.nodeOrThrow(journal.oldPrimary())));
     }
 
-    /** Runs it beside the recovery. */
+    /** Runs the command on its own thread, concurrently with the recovery. */
     void start() {
         Thread.ofVirtual()
                 .name("fence-command-" + node)
@@ -54,7 +55,9 @@ final class FenceCommand {
                         });
     }
 
-    /** It is not wanted any more: the old primary is to take the role back. */
+    /**
+     * Kills the command or prevents it from starting, because the old primary is to be re-adopted.
+     */
     void withdraw() {
         command.withdraw();
     }

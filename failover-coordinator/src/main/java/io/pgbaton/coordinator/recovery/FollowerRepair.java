@@ -12,8 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings one standby that follows nobody back behind a sealed primary: revoked in this epoch,
- * compared, repointed (I13); what left the line is named, never forced.
+ * Reattaches a standby that does not follow the sealed primary: revokes it in this epoch, compares
+ * its WAL with the primary's, and repoints it (I13). A standby that has diverged is reported, and
+ * never repointed.
  */
 public final class FollowerRepair {
 
@@ -25,15 +26,19 @@ public final class FollowerRepair {
         this.topology = topology;
     }
 
-    /** Null once it is sent there (or was), else what speaks against it. */
+    /**
+     * Repoints a standby to the primary. Returns null if it now follows the primary or already did,
+     * and otherwise the reason why not.
+     */
     public @Nullable NotRepointed repair(String node) {
         return repair(node, _ -> {});
     }
 
     /**
-     * The same.
+     * Repoints a standby like {@link #repair(String)}, and also reports on a held standby.
      *
-     * @param ifHeld receives what was found, if the standby's replay is held
+     * @param ifHeld receives the result of the comparison if the standby's replay is delayed or
+     *     paused
      */
     public @Nullable NotRepointed repair(String node, Consumer<HeldStandby> ifHeld) {
         DurabilityRule rule = topology.rule();
@@ -62,7 +67,10 @@ public final class FollowerRepair {
         }
     }
 
-    /** For a node of the other site nobody's session is ended here. */
+    /**
+     * Opens a locked session to the primary. For the repair of a node at the other site, fails if
+     * the lock is taken instead of terminating the session that holds it.
+     */
     private ControlSession primary(String primary, String node) throws NodeException {
         return access.spec().isFar(node)
                 ? access.controlIfFree(primary)

@@ -23,8 +23,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Step 8 for all standbys of a new primary: those revoked in this epoch and on its line are
- * repointed; the rest is named, to be rewound or recloned.
+ * Recovery step 8 for all standbys of a new primary. Standbys that were revoked in this epoch and
+ * have not diverged from the primary are repointed. The others are reported, to be rewound or
+ * re-cloned.
  */
 final class Followers {
 
@@ -36,16 +37,16 @@ final class Followers {
     private final @Nullable Reading further;
     private final ReentrantLock oneReads = new ReentrantLock();
 
-    /** Reads a line once more. */
+    /** Reads the primary's WAL history and position again. */
     @FunctionalInterface
     interface Reading {
         Lineage read() throws NodeException;
     }
 
     /**
-     * For the primary of this rule.
+     * Creates the step for the primary of the given quorum rule.
      *
-     * @param lineage what each of them must be a prefix of
+     * @param lineage the primary's WAL history, of which each standby's WAL must be a prefix
      */
     Followers(
             NodeAccess access,
@@ -56,8 +57,8 @@ final class Followers {
     }
 
     /**
-     * Of a standing primary, which writes on: its line is read again where a standby, once revoked,
-     * has more than was read before.
+     * Creates the step for a primary that is already running and keeps writing WAL. Its position is
+     * read again if a revoked standby turns out to be ahead of the earlier reading.
      */
     static Followers ofStanding(
             NodeAccess access,
@@ -75,9 +76,10 @@ final class Followers {
     }
 
     /**
-     * For the primary of this rule, with some standbys readied already, or on the way to it.
+     * Creates the step for the primary of the given quorum rule, when some standbys are already
+     * prepared for repointing or are being prepared.
      *
-     * @param preparation of those that were revoked
+     * @param preparation the preparation of the revoked standbys
      */
     Followers(
             NodeAccess access,
@@ -104,9 +106,9 @@ final class Followers {
     }
 
     /**
-     * Who follows now, and why the others do not.
+     * The standbys that now follow the primary, and for each of the others the reason why not.
      *
-     * @param offLine those of them that are proven to have left the line
+     * @param offLine the standbys that do not follow because they are proven to have diverged
      */
     record Result(
             SortedSet<String> following,
@@ -123,10 +125,12 @@ final class Followers {
     }
 
     /**
-     * A promoted node's line: cut at the true fork, which is the switch point in its history now (a
-     * torn last record makes the journaled LSN larger), and never past what it was chosen with.
+     * Returns the WAL history of a promoted node, with which standbys are compared. The old
+     * timeline is cut at the actual fork, which is the switch point in the node's timeline history
+     * (a torn last record makes the journaled LSN larger), but never past the WAL with which the
+     * node was chosen.
      *
-     * @param followed whether others may have followed it already, on its own timeline
+     * @param followed whether standbys may already have followed the node on its new timeline
      */
     static Lineage promoted(Positions positions, int timeline, Fork journaled, boolean followed)
             throws NodeException {
@@ -137,28 +141,31 @@ final class Followers {
                 followed ? new Line(markers, history, positions.flushed()) : null);
     }
 
-    /** A standing primary's line: all that it has flushed. */
+    /** Returns the WAL history of a running primary, up to its flush position. */
     static Lineage standing(Positions positions) throws NodeException {
         List<Marker> markers = positions.markers();
         TimelineHistory history = positions.history();
         return Lineage.of(new Line(markers, history, positions.flushed()));
     }
 
-    /** Nodes that are being sent to the primary, each on a thread of its own. */
+    /** The repointing of standbys that is in progress, with one thread for each. */
     record Sending(Result soFar, List<Thread> threads) {
-        /** Who follows, once all have been sent or have failed. */
+        /** Waits until every standby is repointed or has failed, and returns the result. */
         Result await() {
             threads.forEach(Followers::join);
             return soFar;
         }
     }
 
-    /** Repoints what was revoked together, and whatever else can be revoked now. */
+    /**
+     * Repoints the standbys that {@code revocation} has revoked and any others that can be revoked
+     * now, and waits for the result.
+     */
     Result repoint(ParallelRevocation revocation, List<String> nodes, @Nullable String leaveAlone) {
         return send(revocation, nodes, leaveAlone).await();
     }
 
-    /** Begins to do so. */
+    /** Starts the work of {@link #repoint} without waiting for it. */
     Sending send(ParallelRevocation revocation, List<String> nodes, @Nullable String leaveAlone) {
         SortedMap<String, String> against = new ConcurrentSkipListMap<>(revocation.against());
         against.keySet().removeAll(revocation.held());
@@ -222,7 +229,10 @@ final class Followers {
         }
     }
 
-    /** The line, read again if this log goes further; by one thread at a time. */
+    /**
+     * Returns the primary's WAL history, read again if the primary is still writing and the
+     * standby's position is past the earlier reading. Only one thread reads at a time.
+     */
     private Lineage asFarAs(Position log) throws NodeException {
         if (further == null || lineage.covers(log)) {
             return lineage;
@@ -235,7 +245,10 @@ final class Followers {
         }
     }
 
-    /** Null once it is sent there, else what speaks against it. */
+    /**
+     * Repoints a revoked standby unless it has diverged. Returns null on success, and otherwise the
+     * reason for not repointing it.
+     */
     private @Nullable NotRepointed send(Standby standby) throws NodeException {
         Position log = standby.facts().followable();
         Lineage line = asFarAs(log);
@@ -255,16 +268,18 @@ final class Followers {
     }
 
     /**
-     * One standby on its own: left alone where it follows already, else revoked, compared, sent.
+     * Revokes, compares and repoints a single standby, unless it already follows the primary.
+     * Returns null if it follows afterwards, and otherwise the reason why not.
      */
     @Nullable NotRepointed revokeAndSend(String node) throws NodeException, NotRevoked {
         return revokeAndSend(node, _ -> {});
     }
 
     /**
-     * The same.
+     * Repoints a standby like {@link #revokeAndSend(String)}, and also reports on a held standby.
      *
-     * @param ifHeld receives what was found, if the standby's replay is held
+     * @param ifHeld receives the result of the comparison if the standby's replay is delayed or
+     *     paused
      */
     @Nullable NotRepointed revokeAndSend(String node, Consumer<HeldStandby> ifHeld)
             throws NodeException, NotRevoked {

@@ -1,6 +1,9 @@
 package io.pgbaton.coordinator.recovery;
 
-/** A switchover goes no further: a step passed its deadline, or its outcome forbids the next. */
+/**
+ * Thrown when a switchover must be aborted, because a step missed its deadline or its result does
+ * not allow the next step.
+ */
 public final class GivenUp extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -14,18 +14,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The part of the site that serves in a planned move to the other one (docs/failover.md, "Two
- * sites").
+ * The active site's part of a planned switchover to the other site (docs/failover.md, "Two sites").
  *
  * <ol>
- *   <li>as in a {@link Switchover}: calm, own, prepare, the pools pause, standstill;
- *   <li>the journal says {@code giving}: from here on nobody at this site gets the writes;
- *   <li>the primary commits the {@link Baton}.
+ *   <li>As in a {@link Switchover}: wait for running transactions, open the journal, prepare the
+ *       primary, pause the pools, and bring the primary to a standstill.
+ *   <li>Journal the step {@code giving}. From then on, no node of this site may accept writes.
+ *   <li>Commit the {@link Baton} on the primary.
  * </ol>
  *
- * <p>Then the other site takes it ({@link SiteTaking}), or this one {@linkplain #keep keeps} the
- * writes. What fails before the second step, and what was kept, goes on as a switchover that was
- * given up.
+ * <p>Then either the other site takes the baton ({@link SiteTaking}), or this site {@linkplain
+ * #keep stays active}. If a failure occurs before step 2, or this site stays active, the journal is
+ * completed like that of an aborted switchover.
  */
 public final class Handover {
     private final RecoveryContext context;
@@ -33,7 +33,7 @@ public final class Handover {
     private final PoolPauses pauses;
     private final StepTimes times;
 
-    /** One run, in the hands of the thread that calls it. */
+    /** Creates one run of a handover, which executes on the calling thread. */
     public Handover(RecoveryContext context, JournalBook book, PoolPauses pauses) {
         this.context = context;
         this.book = book;
@@ -42,10 +42,11 @@ public final class Handover {
     }
 
     /**
-     * Leaves an open journal: one that {@linkplain Journal#gives gives}, or one that is given up.
+     * Runs the handover. Leaves an open journal that either {@linkplain Journal#gives offers the
+     * baton} or is marked as aborted.
      *
-     * @param site that is to serve
-     * @throws GivenUp why it cannot begin: nothing was touched
+     * @param site the site that is to become active
+     * @throws GivenUp if the handover cannot begin; nothing was changed
      */
     public void begin(Topology topology, String site, String author) throws GivenUp {
         Journal planned =
@@ -80,7 +81,8 @@ public final class Handover {
                         "insert into pgbaton.site (epoch, site) values (%s, %s)"
                                 .formatted(planned.epoch(), Sql.literal(site)));
             } catch (NodeException e) {
-                // Nobody knows whether it has left the primary: the other site's nodes tell.
+                // // It is unknown whether the baton has left the primary. The other site's nodes
+                // will show that.
                 context.tellAdvanced(open(), "the last commit is in doubt: " + e.getMessage());
             }
         }
@@ -98,11 +100,11 @@ public final class Handover {
     }
 
     /**
-     * Has every node of the other site promise the epoch that gives, after which none of them can
-     * take the baton.
+     * Tries to keep this site active by raising the promise of every node of the other site to the
+     * handover's epoch, after which none of them can take the baton.
      *
-     * @return the nodes that have not, and why; empty: the writes stay here, and the journal says
-     *     so
+     * @return the first node whose promise could not be raised, with the reason; empty if this site
+     *     stays active, which is then recorded in the journal
      */
     public Map<String, String> keep(Journal giving) {
         NodeAccess access = context.access(book.takeOver(giving).promise());

@@ -18,12 +18,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Step 8 for one held standby, without making it replay anything (docs/failover.md, "Held
- * standbys").
+ * Recovery step 8 (repoint) for one standby whose replay is delayed or paused, without forcing it
+ * to replay any WAL (docs/failover.md, "Held standbys").
  */
 final class HeldFollower {
 
-    /** A walreceiver that waits for the next timeline receives nothing. */
+    /**
+     * Selects whether a walreceiver may still receive WAL. One that is waiting for the next
+     * timeline receives nothing.
+     */
     private static final String RECEIVER =
             """
             select exists (select from %s where backend_type = 'walreceiver'
@@ -43,25 +46,31 @@ final class HeldFollower {
         this.promotable = access.spec().nodeOrThrow(control.address().node()).promotable();
     }
 
-    /** The line as far as a standby's log goes. */
+    /** Supplies the primary's WAL history for comparison with a standby at a given position. */
     @FunctionalInterface
     interface Lines {
         Lineage asFarAs(Position log) throws NodeException;
     }
 
-    /** The outcome, and why the standby was not repointed; null if it was. */
+    /**
+     * The result for one standby.
+     *
+     * @param objection why the standby was not repointed, or null if it was
+     */
     record Result(HeldStandby standby, @Nullable NotRepointed objection) {}
 
     /**
-     * Compares the standby, and repoints or pauses it.
+     * Compares the standby's WAL with the primary's, and repoints the standby or pauses its replay.
      *
-     * @param follows whether it was repointed in this epoch already; if not, it has promised itself
-     *     to this epoch, and has loaded that it has no upstream
-     * @param restoreCommand what it was before the revocation, if that is known
+     * @param follows whether the standby was already repointed in this epoch; if not, its promise
+     *     has been raised to this epoch and it has loaded an empty {@code primary_conninfo}
+     * @param restoreCommand the {@code restore_command} from before the revocation, or null if
+     *     unknown
      */
     Result follow(Lines lines, boolean follows, @Nullable String restoreCommand)
             throws NodeException {
-        // Read before the position: without a receiver the end of its WAL is final.
+        // // Check this before reading the position: if there is no walreceiver, the end of the
+        // standby's WAL is final.
         boolean receiving = control.execute(RECEIVER).isTrue();
         boolean paused = ReplayMode.read(control).paused();
         Map<String, String> files = control.fileSettings("primary_slot_name", Fork.CHECKED);
@@ -72,7 +81,8 @@ final class HeldFollower {
         HeldLog.Replayed replayed = log.replayedOn(line, promotable && !follows);
         HeldLog.End end = log.endOn(line);
         if (end == HeldLog.End.UNKNOWN && mark.equals(SlotNames.PAST_FORK)) {
-            // It was restarted without node prepare, and still has that WAL.
+            // // The standby was restarted without node prepare, so it still has the WAL past the
+            // fork.
             end = HeldLog.End.PAST_FORK;
         }
         NotRepointed objection = objection(replayed, end, receiving && !follows);
@@ -83,7 +93,8 @@ final class HeldFollower {
         } else if (objection == null && !follows) {
             repoint(paused && !operatorPaused, restoreCommand);
         } else if (objection != null && paused && !operatorPaused && !objection.offLine()) {
-            // A pause that a handshake left behind would keep it from reaching its marker.
+            // // A pause left over from a revocation would keep the standby from replaying the
+            // marker.
             control.execute("select pg_wal_replay_resume()");
         }
         return new Result(
@@ -127,7 +138,10 @@ final class HeldFollower {
         }
     }
 
-    /** A requested pause is enough: replay checks for it before it applies a delayed record. */
+    /**
+     * Pauses replay so that WAL past the fork is not applied. Requesting the pause is enough,
+     * because replay checks for it before it applies a delayed record.
+     */
     private void pause(String mark) throws NodeException {
         if (!mark.equals(SlotNames.PAST_FORK)) {
             control.set("primary_conninfo", "");

@@ -3,7 +3,8 @@ package io.pgbaton.coordinator.recovery;
 import io.pgbaton.coordinator.domain.HeldLog;
 
 /**
- * What was found on a standby whose replay is delayed or paused, and whether it was repointed.
+ * The result of comparing a standby whose replay is delayed or paused with the primary, and whether
+ * the standby was repointed.
  *
  * @param operatorPaused whether an operator has paused its replay, which a restart would undo
  */

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command of the cluster file, for one node: a process of its own, without a shell; killed after
- * its time with all that it started.
+ * Runs a command from the cluster file for one node, as a separate process without a shell. On
+ * timeout, the process and all its descendants are killed.
  */
 public final class HostCommand {
 
@@ -21,11 +21,11 @@ public final class HostCommand {
     private volatile boolean withdrawn;
     private volatile @Nullable Process process;
 
-    /** How it ended. */
+    /** The ways in which a command can end. */
     public enum End {
-        /** With exit status 0. */
+        /** The command exited with status 0. */
         DONE,
-        /** With another one. */
+        /** The command exited with a nonzero status. */
         FAILED,
         NOT_STARTED,
         TIMED_OUT,
@@ -33,19 +33,22 @@ public final class HostCommand {
     }
 
     /**
-     * What became of it.
+     * The result of running a command.
      *
-     * @param detail for people
+     * @param detail a description for logs and alerts
      */
     public record Result(End end, String detail) {
 
-        /** Why it is not done; empty where it is. */
+        /** Returns why the command did not succeed, or empty if it did. */
         public Optional<String> trouble() {
             return end == End.DONE ? Optional.empty() : Optional.of(detail);
         }
     }
 
-    /** Puts the node's name and host into the words that have a place for them. */
+    /**
+     * Creates the command, replacing the placeholders for node and host in its arguments with this
+     * node's name and host.
+     */
     public HostCommand(ClusterSpec.Command command, ClusterSpec.Node node) {
         this.timeout = command.timeout();
         this.words =
@@ -54,7 +57,7 @@ public final class HostCommand {
                         .toList();
     }
 
-    /** Runs it to its end. */
+    /** Runs the command, and waits until it exits or times out. */
     public Result run() {
         if (withdrawn) {
             return WITHDRAWN;
@@ -95,7 +98,7 @@ public final class HostCommand {
         }
     }
 
-    /** Kills it, or has it never start. */
+    /** Kills the command if it is running, and otherwise prevents it from starting. */
     void withdraw() {
         withdrawn = true;
         Process running = process;

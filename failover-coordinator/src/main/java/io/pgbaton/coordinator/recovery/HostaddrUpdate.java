@@ -23,8 +23,9 @@ public final class HostaddrUpdate {
     private static final Duration RECONNECT = Duration.ofSeconds(2);
 
     /**
-     * A new WAL receiver starts only when replay has used up the local WAL [T15], so a stream with
-     * a backlog is not interrupted.
+     * Selects the state of the standby's stream. A stream with a replay backlog must not be
+     * interrupted, because a new WAL receiver starts only when replay has used up the local WAL
+     * [T15].
      */
     private static final String STREAM =
             """
@@ -36,9 +37,9 @@ public final class HostaddrUpdate {
     private final ReentrantLock turn = new ReentrantLock();
 
     /**
-     * Makes a standby use a route to the primary.
+     * Sets the {@code hostaddr} at which a standby connects to the primary.
      *
-     * @param route null to have the standby resolve the host name
+     * @param route the numeric address, or null to have the standby resolve the host name
      * @return false if the change is still outstanding
      */
     public boolean apply(NodeAccess access, String node, Topology topology, @Nullable String route)

@@ -6,18 +6,19 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a standby's {@code restore_command} away for a while (step 3), and gives it back (step 8).
- * Meanwhile it is kept on the node itself, as {@code pgbaton.restore_command}: a decider that dies
- * in between loses nothing, whoever comes after and whether or not a journal is open.
+ * Clears a standby's {@code restore_command} in recovery step 3, and restores it in step 8. In
+ * between, the command is saved on the node itself as {@code pgbaton.restore_command}. It therefore
+ * survives a crash of the decider, whichever coordinator takes over and whether or not a journal is
+ * open.
  */
 final class KeptRestoreCommand {
 
     private static final Logger LOG = Logger.getLogger(KeptRestoreCommand.class);
 
-    /** The setting that is taken away. */
+    /** The name of the setting that is cleared. */
     static final String SETTING = "restore_command";
 
-    /** The setting in which it is kept. */
+    /** The name of the setting in which the {@code restore_command} is saved. */
     static final String KEPT = "pgbaton.restore_command";
 
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
@@ -25,9 +26,10 @@ final class KeptRestoreCommand {
     private KeptRestoreCommand() {}
 
     /**
-     * Empties it, kept first. Not loaded yet.
+     * Saves and then clears {@code restore_command}, without reloading the configuration.
      *
-     * @param command what the node's files say, read in this session; null: none
+     * @param command the value in the node's configuration files, read in this session, or null if
+     *     there is none
      */
     static void take(ControlSession control, @Nullable String command) throws NodeException {
         if (command == null) {
@@ -39,7 +41,8 @@ final class KeptRestoreCommand {
             if (!INSUFFICIENT_PRIVILEGE.equals(e.sqlState())) {
                 throw e;
             }
-            // Granted since this version only. The command is worth less than the failover.
+            // // The grants of earlier versions do not allow this setting. Continue anyway: the
+            // failover matters more than the saved command.
             LOG.warnf(
                     "restore_command not kept node=%s cause=%s",
                     control.address().node(), e.getMessage());
@@ -48,10 +51,10 @@ final class KeptRestoreCommand {
     }
 
     /**
-     * Sets it again. Not loaded yet.
+     * Restores {@code restore_command}, without reloading the configuration.
      *
-     * @param kept what the node's files keep, read in this session
-     * @param known what it was, where that is known otherwise
+     * @param kept the value saved in the node's configuration files, read in this session, or null
+     * @param known the previous value from another source, used if none is saved on the node
      */
     static void giveBack(ControlSession control, @Nullable String kept, @Nullable String known)
             throws NodeException {

@@ -7,8 +7,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The last line of what a program says. It is read as long as anybody writes: what the program
- * leaves running, such as a server, would stop at a full pipe.
+ * Captures the last line of a program's output. Keeps reading until all writers have closed the
+ * stream, because a process that the program leaves running, such as a server, would block on a
+ * full pipe.
  */
 final class LastWords {
 
@@ -20,7 +21,7 @@ final class LastWords {
 
     private LastWords() {}
 
-    /** Begins to read. */
+    /** Starts reading the output on a new thread. */
     static LastWords of(InputStream said) {
         LastWords words = new LastWords();
         Thread.ofVirtual().name("last-words").start(() -> words.read(said));
@@ -37,7 +38,7 @@ final class LastWords {
                 line = last(last.toString());
             }
         } catch (IOException e) {
-            // It was killed; what it has said until then counts.
+            // // The program was killed. Keep the output that was read so far.
         } finally {
             over.countDown();
         }
@@ -49,7 +50,10 @@ final class LastWords {
         return line.replaceAll("\\p{Cntrl}", " ").substring(Math.max(0, line.length() - MOST));
     }
 
-    /** What there is once the program has ended. */
+    /**
+     * Returns the last nonblank line, after waiting briefly for the end of the output. Called once
+     * the program has exited.
+     */
     String told() throws InterruptedException {
         boolean _ = over.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
         return line;

@@ -5,8 +5,8 @@ import io.pgbaton.connect.node.StepGuard;
 import java.time.Duration;
 
 /**
- * I1: before every step the lease must surely last for the step and its margin, by the monotonic
- * clock.
+ * Checks before every step that, by the monotonic clock, the decider's lease will outlast the
+ * step's timeout plus a margin (I1).
  */
 public record LeaseGuard(Lease lease, Duration margin) implements StepGuard {
 

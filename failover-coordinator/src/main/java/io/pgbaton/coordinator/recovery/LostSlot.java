@@ -9,14 +9,18 @@ import io.pgbaton.connect.node.SlotInvalidation;
 import io.pgbaton.connect.node.Sql;
 
 /**
- * The slot of a standby that was away for longer than its primary keeps WAL or slots ({@link
- * SlotInvalidation}). Without an archive that standby needs a new base backup, which recreates the
- * slot ({@code pgbaton node prepare}). With one it can still catch up, and gets a slot that holds
- * what it needs then.
+ * Handles the invalidated replication slot of a standby that was disconnected for longer than the
+ * primary retains WAL or slots ({@link SlotInvalidation}). Without a WAL archive, the standby needs
+ * a new base backup, which recreates the slot ({@code pgbaton node prepare}). With an archive it
+ * can still catch up, and gets a new slot that retains the WAL it needs after that.
  */
 record LostSlot(NodeAccess access, DurabilityRule rule) {
 
-    /** Whether the standby can never follow again with the data it has. */
+    /**
+     * Returns whether the standby must be re-cloned, because its slot is invalidated and it has no
+     * {@code restore_command}. If it has one, drops the invalidated slot so that it can be
+     * recreated, and returns false.
+     */
     boolean keepsApart(ControlSession primary, String node) throws NodeException {
         String slot = Sql.literal(SlotNames.of(rule.epoch(), node));
         String lost =
@@ -37,7 +41,7 @@ record LostSlot(NodeAccess access, DurabilityRule rule) {
         return false;
     }
 
-    /** What invalidated the standby's slot. */
+    /** Returns the reason why the standby's slot was invalidated. */
     String cause(ControlSession primary, String node) throws NodeException {
         String reason =
                 "select %s from pg_replication_slots s where slot_name = %s"

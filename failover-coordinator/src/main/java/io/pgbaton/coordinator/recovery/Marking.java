@@ -8,11 +8,11 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Sql;
 
 /**
- * Step 9: the epoch's marker, and the proof that it is acknowledged. That the commit returned
- * proves nothing (I6): what counts is that n of the rule's names report it flushed.
+ * Recovery step 9: writes the epoch's marker, and verifies that it is acknowledged. A returned
+ * commit is no proof (I6): n of the quorum rule's voters must report the marker as flushed.
  *
- * <p>The row is committed with {@code synchronous_commit = local} so that the control session never
- * waits; the wait is the look at the walsenders.
+ * <p>The row is committed with {@code synchronous_commit = local}, so that the control session
+ * never blocks. The acknowledgement is awaited by polling the walsenders instead.
  */
 public final class Marking {
 
@@ -22,12 +22,17 @@ public final class Marking {
         this.access = access;
     }
 
-    /** Has a session's commits never wait for a standby; it can be told ahead of a marker. */
+    /**
+     * Sets {@code synchronous_commit = local}, so that the session's commits never wait for a
+     * standby. May be called in advance of writing a marker.
+     */
     static void commitLocally(ControlSession control) throws NodeException {
         control.setOnce("synchronous_commit", "local");
     }
 
-    /** Writes the marker, if it is not there yet; the position that has to be flushed. */
+    /**
+     * Writes the epoch's marker unless it exists, and returns the LSN that the voters must flush.
+     */
     public Lsn write(ControlSession control, DurabilityRule rule) throws NodeException {
         commitLocally(control);
         return written(
@@ -39,7 +44,10 @@ public final class Marking {
                         + ", pg_current_wal_insert_lsn()) on conflict (epoch) do nothing");
     }
 
-    /** Writes one more record into the log of an epoch that is marked; what has to be flushed. */
+    /**
+     * Rewrites the existing marker of an epoch to produce a new WAL record, and returns the LSN
+     * that the voters must flush.
+     */
     public Lsn again(ControlSession control, Epoch epoch) throws NodeException {
         commitLocally(control);
         return written(control, "update pgbaton.epoch set lsn = lsn where epoch = " + epoch);
@@ -50,7 +58,10 @@ public final class Marking {
                 String.valueOf(control.execute(sql, Positions.FLUSHED).getLast().single()));
     }
 
-    /** Whether enough of the rule's voters report it flushed, within the bound. */
+    /**
+     * Waits until enough of the rule's voters report the marker as flushed. Returns false on
+     * timeout.
+     */
     public boolean acknowledged(ControlSession control, DurabilityRule rule, Lsn marker)
             throws NodeException {
         String flushed =

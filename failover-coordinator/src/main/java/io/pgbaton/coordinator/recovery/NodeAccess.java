@@ -17,9 +17,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * How the nodes of one cluster are reached in the name of one promise.
+ * Opens sessions to the nodes of one cluster on behalf of one promise (an epoch and a decider's
+ * token).
  *
- * @param guard asked before every statement that changes a node
+ * @param guard checked before every statement that changes a node
  */
 public record NodeAccess(
         NodeDialer dialer,
@@ -35,7 +36,10 @@ public record NodeAccess(
         this(dialer, spec, promise, guard, timing, ReplicationRoutes.NONE);
     }
 
-    /** This access, but for steps that stop as soon as nobody wants them any more. */
+    /**
+     * Returns a copy of this access whose guard also aborts the next step once {@code wanted}
+     * returns false.
+     */
     NodeAccess whileWanted(BooleanSupplier wanted) {
         StepGuard both =
                 step -> {
@@ -47,7 +51,7 @@ public record NodeAccess(
         return new NodeAccess(dialer, spec, promise, both, timing, routes);
     }
 
-    /** Thrown in the middle of steps that are not wanted any more. */
+    /** Thrown to abort a sequence of steps whose result is no longer needed. */
     private static final class Unwanted extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -56,43 +60,48 @@ public record NodeAccess(
         }
     }
 
-    /** A locked session: the only way to change a node (I11). */
+    /** Opens a locked session, which is the only way to change a node (I11). */
     public ControlSession control(String node) throws NodeException {
         ClusterSpec.Role role = spec.credentials().control();
         return ControlSession.open(
                 dialer, address(node), ControlSession.login(role), promise, guard, timing.step());
     }
 
-    /** A locked session for what can wait; empty where somebody has the lock, who is left alone. */
+    /**
+     * Opens a locked session for work that is not urgent. Returns empty if another session holds
+     * the lock, and does not terminate that session.
+     */
     public Optional<ControlSession> controlIfFree(String node) throws NodeException {
         ClusterSpec.Role role = spec.credentials().control();
         return ControlSession.openIfFree(
                 dialer, address(node), ControlSession.login(role), promise, guard, timing.step());
     }
 
-    /** A fresh connection that only looks; it takes no lock. */
+    /** Opens a new connection for inspecting a node. It does not take the control lock. */
     public Session look(String node) throws NodeException {
         return dialer.connect(address(node), lookLogin(), timing.step());
     }
 
-    /** A fresh connection over the replication protocol, which only looks. */
+    /** Opens a new connection over the replication protocol, for inspecting a node. */
     public Session replication(String node) throws NodeException {
         return dialer.connect(address(node), lookLogin().asReplication(), timing.step());
     }
 
     /**
-     * Returns once the postmaster has read its files, and has signalled its children, where a
-     * reload was asked for before [T13]. It counts where the session that asked answers after that:
-     * a server that is ending reads nothing. What the files say is for that session to tell.
+     * Waits until the postmaster has processed a previously requested reload: it has read its
+     * configuration files and signaled its children [T13]. This is proof only if the session that
+     * requested the reload still responds afterwards, because a server that is shutting down does
+     * not reload. That session must also check which values the files contain.
      */
     void awaitPostmaster(String node) throws NodeException {
         dialer.ping(address(node), lookLogin(), timing.step());
     }
 
     /**
-     * Whether the postmaster has loaded these names: a fresh connection has its values. It asks
-     * more of the server than {@link #awaitPostmaster}, and tells also of a file that was half
-     * written at the reload, and whole when the session that asked read it.
+     * Returns whether the postmaster has loaded this {@code synchronous_standby_names}, by reading
+     * it on a new connection, which inherits the postmaster's values. This costs the server more
+     * than {@link #awaitPostmaster}. In return, it also detects a file that was half written when
+     * the postmaster reloaded, but complete when the requesting session read it.
      */
     public boolean hasLoaded(String node, StandbyNames names) throws NodeException {
         try (Session fresh = look(node)) {
@@ -117,7 +126,7 @@ public record NodeAccess(
         return Login.look(role, ControlSession.DATABASE);
     }
 
-    /** The logins of sessions that may be older than the step they are used in. */
+    /** Returns the logins whose sessions may be opened in advance of the step that uses them. */
     public static List<Login> reusable(ClusterSpec spec) {
         ClusterSpec.Role role = spec.credentials().control();
         return List.of(ControlSession.login(role), lookLogin(spec).asReplication());

@@ -5,22 +5,28 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How a node's PostgreSQL is restarted, so that {@code pgbaton node prepare} runs before it. */
+/**
+ * Restarts a node's PostgreSQL in a way that runs {@code pgbaton node prepare} before the server
+ * starts.
+ */
 public interface NodeRestart {
 
-    /** Why nobody can do it; empty: somebody can. */
+    /** Returns why nodes cannot be restarted, or empty if they can. */
     Optional<String> missing();
 
-    /** How long it may take. */
+    /** Returns the maximum duration of a restart. */
     Duration longest();
 
-    /** Returns when the old server is gone; why it is not, if so. */
+    /**
+     * Restarts the node, and waits until the old server has stopped. Returns the reason for a
+     * failure, or empty on success.
+     */
     Optional<String> run(ClusterSpec.Node node);
 
     /**
-     * By the cluster file's command.
+     * Returns an implementation that runs the cluster file's {@code restart.command}.
      *
-     * @param command null: it has none
+     * @param command the command, or null if the cluster file has none
      */
     static NodeRestart by(ClusterSpec.@Nullable Command command) {
         return new NodeRestart() {

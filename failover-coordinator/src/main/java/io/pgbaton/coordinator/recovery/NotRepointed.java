@@ -4,19 +4,19 @@ import io.pgbaton.cluster.domain.Rejoin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a standby was not sent to a primary.
+ * The reason why a standby was not repointed to a primary.
  *
- * @param why a clause for people
- * @param cure the least that it takes, where it is proven that it cannot follow with the data it
- *     has; null: that is not proven
+ * @param why a clause for messages, whose subject is the standby
+ * @param cure the minimum repair (rewind or re-clone) if the standby is proven unable to follow
+ *     with its current data, and otherwise null
  */
 public record NotRepointed(String why, Rejoin.@Nullable How cure) {
-    /** Whether it is to be rebuilt. */
+    /** Returns whether the standby must be rewound or re-cloned. */
     public boolean offLine() {
         return cure != null;
     }
 
-    /** Something that may be otherwise at the next try. */
+    /** Returns a transient reason, which may be gone at the next attempt. */
     static NotRepointed passing(String why) {
         return new NotRepointed(why, null);
     }

@@ -1,6 +1,9 @@
 package io.pgbaton.coordinator.recovery;
 
-/** A standby could not be revoked, and so does not count; the message says why. */
+/**
+ * Thrown when a standby could not be revoked, and therefore does not count toward the revoked
+ * voters that a promotion needs. The message gives the reason.
+ */
 class NotRevoked extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -4,18 +4,21 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.domain.Veto;
 import java.util.Map;
 
-/** How one run of a recovery ended. */
+/** The result of one run of a recovery. */
 public sealed interface Outcome {
 
-    /** The epoch is sealed; pools follow. */
+    /** The epoch is sealed, and the pools will route to its primary. */
     record Sealed(Topology topology) implements Outcome {}
 
-    /** Nothing was touched. */
+    /** The recovery was refused, and nothing was changed. */
     record Refused(Veto veto, Map<String, String> nodes) implements Outcome {}
 
-    /** A switchover ended where it began: the old primary takes the writes (again). */
+    /** A switchover was aborted or rolled back, and the old primary accepts writes. */
     record GivenUp(String why) implements Outcome {}
 
-    /** It had a side effect and cannot end now: the journal stays open and is retried (I14). */
+    /**
+     * The recovery has made changes but cannot complete now. Its journal stays open and is retried
+     * (I14).
+     */
     record Open(Veto veto, String reason, Map<String, String> nodes) implements Outcome {}
 }

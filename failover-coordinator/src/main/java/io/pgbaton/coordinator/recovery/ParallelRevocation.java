@@ -21,16 +21,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Revokes many standbys at once and waits for as few as it must: until all have answered, or until
- * those that have are enough and a short settling time has passed.
+ * Revokes several standbys in parallel. Waits until all have responded, or until enough are revoked
+ * and a short grace period for the rest has passed.
  *
- * <p>{@link #gather(NodeAccess, Collection, Predicate)} does all of it. Who has time before may
- * take its two beginnings first, each standby on a thread of its own that waits in between: {@link
- * #open}, a locked session, which changes nothing; and {@link #prepare}, which promises (I12) and
- * writes what is to be loaded.
+ * <p>{@link #gather(NodeAccess, Collection, Predicate)} performs the whole revocation. A caller
+ * with time to spare can run its first two stages in advance: {@link #open} opens the locked
+ * sessions and changes nothing, and {@link #prepare} raises the promises (I12) and writes the
+ * settings without loading them. Each standby has its own thread, which waits between the stages.
  *
- * <p>Held standbys are left out, unless the others are not enough (docs/failover.md, "Held
- * standbys").
+ * <p>Standbys whose replay is delayed or paused are left out, unless the others are not enough
+ * (docs/failover.md, "Held standbys").
  */
 final class ParallelRevocation implements AutoCloseable {
 
@@ -42,10 +42,16 @@ final class ParallelRevocation implements AutoCloseable {
     private final CompletableFuture<Boolean> preparing = new CompletableFuture<>();
     private final CompletableFuture<Boolean> revoking = new CompletableFuture<>();
 
-    /** Each node that was asked, and whether it is prepared, or never will be. */
+    /**
+     * The nodes to revoke, each with a future that completes when the node is prepared or has
+     * failed.
+     */
     private final Map<String, CompletableFuture<Boolean>> asked = new ConcurrentHashMap<>();
 
-    /** Whoever has answered is either counted, or closed. */
+    /**
+     * Guards the end of the wait, so that every revoked standby is either handed to the caller or
+     * has its sessions closed.
+     */
     private final ReentrantLock ending = new ReentrantLock();
 
     private volatile boolean over;
@@ -61,15 +67,17 @@ final class ParallelRevocation implements AutoCloseable {
     }
 
     /**
-     * Revokes these, opened before or not; {@code enough} says whether what is there so far
-     * suffices.
+     * Revokes these nodes, whether or not their sessions are already open. {@code enough} tests
+     * whether the standbys revoked so far suffice.
      */
     void gather(NodeAccess access, Collection<String> nodes, Predicate<Set<String>> enough) {
         open(access, nodes);
         gather(access.timing().settle(), enough);
     }
 
-    /** Begins to open a locked session to each of these, and no more than that. */
+    /**
+     * Starts opening a locked session to each of these nodes, without changing anything on them.
+     */
     void open(NodeAccess access, Collection<String> nodes) {
         for (String node : nodes) {
             if (asked.putIfAbsent(node, new CompletableFuture<>()) == null) {
@@ -78,7 +86,10 @@ final class ParallelRevocation implements AutoCloseable {
         }
     }
 
-    /** Begins to open a locked session to one more node, which somebody else works on before. */
+    /**
+     * Starts opening a locked session to one more node, after {@code before} has waited for other
+     * work on that node to finish.
+     */
     void openAfter(Runnable before, NodeAccess access, String node) {
         asked.put(node, new CompletableFuture<>());
         Thread.ofVirtual()
@@ -91,24 +102,24 @@ final class ParallelRevocation implements AutoCloseable {
     }
 
     /**
-     * Has those that were opened promise, and write into their files what they are to load when
-     * they are revoked; until then they go on as they were.
+     * Lets the opened standbys raise their promise and write the revocation's settings to their
+     * configuration files. They keep replicating until the revocation loads those settings.
      */
     void prepare() {
         preparing.complete(true);
     }
 
-    /** Waits until they have; for stragglers no longer than that. */
+    /** Waits until all standbys are prepared, but no longer than {@code settle}. */
     void awaitPrepared(Duration settle) {
-        // Whoever is late writes while clients wait.
+        // // A standby that is late finishes writing its settings while clients are paused.
         Poll.within(settle)
                 .untilSo(() -> asked.values().stream().allMatch(CompletableFuture::isDone));
     }
 
     /**
-     * Revokes those that were opened.
+     * Revokes the standbys whose sessions were opened.
      *
-     * @param settle how long stragglers are waited for
+     * @param settle how long to wait for the remaining standbys once enough are revoked
      */
     void gather(Duration settle, Predicate<Set<String>> enough) {
         preparing.complete(true);
@@ -155,7 +166,10 @@ final class ParallelRevocation implements AutoCloseable {
         }
     }
 
-    /** Whoever is late stops at its next step: another session may be at that node by then. */
+    /**
+     * Abandons the revocations that are late. Each stops before its next step, because another
+     * session may be working on that node by then.
+     */
     private void stragglers() {
         ending.lock();
         try {
@@ -171,8 +185,8 @@ final class ParallelRevocation implements AutoCloseable {
     }
 
     private void deliver(NodeAccess access, String node, boolean spareHeld) {
-        // Late steps stop at the settle; one that was delivered in time goes on through arm and
-        // repoint.
+        // // A late revocation stops when the grace period ends. The session of one that was
+        // delivered in time stays usable for arming and repointing.
         AtomicBoolean delivered = new AtomicBoolean();
         NodeAccess wanted = access.whileWanted(() -> delivered.get() || !over);
         try {
@@ -193,7 +207,7 @@ final class ParallelRevocation implements AutoCloseable {
         } catch (ReplayHeld e) {
             replies.add(new Reply.Held(access, node, String.valueOf(e.getMessage())));
         } catch (NodeException | NotRevoked | RuntimeException | Error e) {
-            // Whatever it was: a reply that never comes would be waited for.
+            // // Report every kind of failure, or the caller would wait forever for this reply.
             replies.add(new Reply.Failed(node, String.valueOf(e.getMessage())));
         } finally {
             prepared(node);
@@ -213,7 +227,8 @@ final class ParallelRevocation implements AutoCloseable {
             Revocation.Files files = revocation.look(control);
             awaitTurn(preparing);
             if (!control.isOpen()) {
-                // A repair that was under way has ended it. Nothing was changed in it yet.
+                // // A repair that was in progress has terminated this session. It has changed
+                // nothing yet, so it is safe to open another.
                 control.close();
                 control = wanted.control(node);
                 files = revocation.look(control);
@@ -252,22 +267,22 @@ final class ParallelRevocation implements AutoCloseable {
         }
     }
 
-    /** The revoked, by name. */
+    /** Returns the revoked standbys, by name. */
     Map<String, Standby> revoked() {
         return revoked;
     }
 
-    /** Why the others are not. */
+    /** Returns the reason for each standby whose revocation failed or was skipped. */
     Map<String, String> against() {
         return against;
     }
 
-    /** Those of the others that were left out because their replay is held. */
+    /** Returns the standbys that were not revoked because their replay is delayed or paused. */
     Set<String> held() {
         return held.keySet();
     }
 
-    /** The prepared standbys whose replay is paused or delayed. */
+    /** Returns the prepared standbys whose replay is paused or delayed. */
     Set<String> pausedOrDelayed() {
         return Set.copyOf(pausedOrDelayed);
     }
@@ -275,7 +290,7 @@ final class ParallelRevocation implements AutoCloseable {
     @Override
     public void close() {
         stragglers();
-        // Whoever waits still goes home.
+        // // Release the threads that are still waiting for their next stage.
         preparing.complete(false);
         revoking.complete(false);
         revoked.values().forEach(Standby::close);

@@ -7,22 +7,23 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which programs this process may run for cluster files. Whoever writes to etcd writes those; what
- * runs on a host is for its owner to say. One answer for the whole process.
+ * The process-wide allowlist of programs that cluster files may run. Anyone with write access to
+ * etcd can change a cluster file, but the owner of a host must decide what runs on it.
  */
 public final class PermittedPrograms {
 
     private static final Logger LOG = Logger.getLogger(PermittedPrograms.class);
 
-    /** Null: all. */
+    /** The permitted programs, or null if all are permitted. */
     private static volatile @Nullable Set<String> permitted;
 
     private PermittedPrograms() {}
 
     /**
-     * Permits no others from now on.
+     * Restricts cluster files to these programs from now on.
      *
-     * @param programs as the first words of commands; empty: all are permitted
+     * @param programs the permitted programs, each as the first word of a command, or an empty
+     *     {@code Optional} to permit all
      */
     public static void only(Optional<List<String>> programs) {
         permitted = programs.map(Set::copyOf).orElse(null);
@@ -33,7 +34,7 @@ public final class PermittedPrograms {
         }
     }
 
-    /** Why a program is not run; empty where it may be. */
+    /** Returns why a program may not be run, or empty if it is permitted. */
     static Optional<String> objection(String program) {
         Set<String> only = permitted;
         return only == null || only.contains(program)

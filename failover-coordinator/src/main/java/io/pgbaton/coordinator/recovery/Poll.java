@@ -6,10 +6,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Looks again until something is so, or a deadline passed. */
+/** Checks a condition repeatedly until it holds or a deadline has passed. */
 public final class Poll {
 
-    /** Most of what is waited for comes at once; the rest may take its time. */
+    /**
+     * The number of initial pauses that are short. Most conditions hold almost immediately; the
+     * rest are polled less often.
+     */
     private static final int SHORT_PAUSES = 8;
 
     private static final long SHORT_PAUSE = TimeUnit.MILLISECONDS.toNanos(1);
@@ -25,13 +28,13 @@ public final class Poll {
         return new Poll(System.nanoTime() + bound.toNanos());
     }
 
-    /** A look at a node. */
+    /** A condition that is checked by querying a node. */
     @FunctionalInterface
     public interface Look {
         boolean isSo() throws NodeException;
     }
 
-    /** Whether it came to be so in time. */
+    /** Polls the condition, and returns whether it became true before the deadline. */
     public boolean until(Look look) throws NodeException {
         for (int looks = 0; !look.isSo(); looks++) {
             if (!pause(looks)) {
@@ -41,7 +44,10 @@ public final class Poll {
         return true;
     }
 
-    /** Whether it came to be so in time, where that takes no look at a node. */
+    /**
+     * Polls a condition that needs no query to a node, and returns whether it became true before
+     * the deadline.
+     */
     boolean untilSo(BooleanSupplier so) {
         for (int looks = 0; !so.getAsBoolean(); looks++) {
             if (!pause(looks)) {

@@ -17,26 +17,31 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for the pools' configurators to say, in the store, that their clients queue and that no
- * transaction of theirs runs any more.
+ * Waits for the pool-configurators to report in etcd that their pools are paused: clients are
+ * queued, and no transaction is running.
  */
 public final class PoolPauses {
 
-    /** A watch that is mute costs no more than this. */
+    /**
+     * The interval for reading the keys again, which limits the delay if the etcd watch delivers
+     * nothing.
+     */
     private static final Duration LIST_AGAIN = Duration.ofMillis(200);
 
     private final Store store;
     private final String prefix;
     private final Supplier<Set<String>> outOfService;
 
-    /** Waits for all pools. */
+    /** Creates an instance that waits for all pools. */
     public PoolPauses(Store store, String cluster) {
         this(store, cluster, Set::of);
     }
 
     /**
-     * @param outOfService the pools that are not waited for, because they receive no new clients.
-     *     Their running transactions are still waited for on the primary.
+     * Creates an instance that does not wait for pools that are out of service.
+     *
+     * @param outOfService the pools that receive no new clients. Their running transactions are
+     *     still waited for on the primary.
      */
     public PoolPauses(Store store, String cluster, Supplier<Set<String>> outOfService) {
         this.outOfService = outOfService;
@@ -44,19 +49,25 @@ public final class PoolPauses {
         this.prefix = Key.pausesPrefix(cluster);
     }
 
-    /** Begins to look; before the pools are asked, so that their answer finds an open watch. */
+    /**
+     * Starts watching for pause reports. Call this before the pools are asked to pause, so that the
+     * watch is open when they report.
+     */
     public Look look() {
         return new Look();
     }
 
-    /** The reason to give up for pools that have not paused. */
+    /** Returns the message for aborting a switchover because these pools have not paused. */
     public static String notPaused(Set<String> pools) {
         return "pool "
                 + String.join(", ", pools)
                 + " did not pause in time: a transaction in it does not end, or its pool-configurator does not run";
     }
 
-    /** The same, with the transactions that run on the primary now, if there are any. */
+    /**
+     * Returns the message of {@link #notPaused(Set)}, followed by the transactions that are running
+     * on the primary, if any.
+     */
     public static String notPaused(
             Set<String> pools, ClientTransactions transactions, String advice) {
         try {
@@ -71,7 +82,7 @@ public final class PoolPauses {
         }
     }
 
-    /** What the pools have said so far. */
+    /** A watch on the pause reports of the pools. */
     public final class Look implements AutoCloseable {
 
         private final Semaphore news = new Semaphore(0);
@@ -81,7 +92,10 @@ public final class PoolPauses {
             replica.read();
         }
 
-        /** Waits for every pool whose clients can queue. */
+        /**
+         * Waits until every pool that can queue clients has paused, and throws {@link GivenUp} if
+         * the deadline passes first.
+         */
         public void await(ClusterSpec spec, Epoch epoch, Deadline deadline) throws GivenUp {
             Set<String> missing = missing(spec, epoch, deadline);
             if (!missing.isEmpty()) {
@@ -89,7 +103,10 @@ public final class PoolPauses {
             }
         }
 
-        /** Waits likewise, and returns the pools that have not paused by the deadline. */
+        /**
+         * Waits until every pool that can queue clients has paused, and returns those that have not
+         * by the deadline.
+         */
         public Set<String> missing(ClusterSpec spec, Epoch epoch, Deadline deadline)
                 throws GivenUp {
             Set<String> missing =

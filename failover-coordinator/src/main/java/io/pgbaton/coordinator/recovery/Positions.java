@@ -13,9 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads how far a node's log goes. {@code pg_control_checkpoint()} is stale after a promotion, so
- * the timeline comes from the replication protocol (PostgreSQL manual, "Streaming Replication
- * Protocol": IDENTIFY_SYSTEM, TIMELINE_HISTORY), which standbys answer as well.
+ * Reads a node's WAL position, markers and timeline history. {@code pg_control_checkpoint()} is
+ * stale after a promotion, so the timeline is read over the replication protocol (PostgreSQL
+ * manual, "Streaming Replication Protocol": IDENTIFY_SYSTEM, TIMELINE_HISTORY), which standbys also
+ * support.
  */
 public final class Positions {
 
@@ -42,9 +43,9 @@ public final class Positions {
     }
 
     /**
-     * Of a standby that is revoked and drained: final.
+     * Returns a standby's WAL position, which is final if the standby is revoked and drained.
      *
-     * @param row what it answered to {@link #END}
+     * @param row the standby's result for {@link #END}
      */
     Position read(Rows row) throws NodeException {
         String end = row.get(0, "position");
@@ -63,7 +64,7 @@ public final class Positions {
                 Lsn.parse(String.valueOf(rows.get(row, "lsn"))));
     }
 
-    /** Every marker that the node has, oldest first. */
+    /** Returns all markers on the node, oldest first. */
     List<Marker> markers() throws NodeException {
         Rows rows = control.execute(MARKERS + " order by epoch");
         List<Marker> all = new ArrayList<>();
@@ -73,18 +74,18 @@ public final class Positions {
         return all;
     }
 
-    /** What a writable node has flushed. */
+    /** Returns the WAL flush position of a primary. */
     Lsn flushed() throws NodeException {
         return Lsn.parse(String.valueOf(control.execute(FLUSHED).single()));
     }
 
-    /** The timeline that the node is on, and those before it. */
+    /** Returns the node's current timeline with its history. */
     TimelineHistory history() throws NodeException {
         Rows system = replication.query("IDENTIFY_SYSTEM", control.step());
         return history(Integer.parseInt(String.valueOf(system.get(0, "timeline"))));
     }
 
-    /** The history of this timeline. */
+    /** Returns the history of the given timeline. */
     TimelineHistory history(int timeline) throws NodeException {
         if (timeline == 1) {
             return new TimelineHistory(1, List.of());

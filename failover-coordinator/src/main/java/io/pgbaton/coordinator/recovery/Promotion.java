@@ -9,11 +9,13 @@ import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Sql;
 
 /**
- * Step 7: compare and promote in one statement, then look until the timeline switch is seen.
+ * Recovery step 7: checks the preconditions and promotes the candidate in one statement, then polls
+ * until the timeline switch is visible.
  *
- * <p>{@code pg_promote(false)}: with waiting it would poll each 100 ms. <em>Promoted</em> means:
- * not in recovery and on a timeline above the fork's; a node killed between the removal of
- * standby.signal and the switch comes back writable on the old timeline [T10], and is no primary.
+ * <p>Uses {@code pg_promote(false)}, because the waiting form polls only every 100 ms. A node
+ * counts as <em>promoted</em> when it is out of recovery and on a timeline above the fork's. A node
+ * that is killed between the removal of {@code standby.signal} and the timeline switch restarts
+ * writable on the old timeline [T10], and is not a valid primary.
  */
 final class Promotion {
 
@@ -30,12 +32,12 @@ final class Promotion {
         this.access = access;
     }
 
-    /** What a node is, as far as promotion goes. */
+    /** A node's state with respect to promotion. */
     sealed interface State {
-        /** Still a standby. */
+        /** The node is still a standby. */
         record InRecovery() implements State {}
 
-        /** It takes writes, on this timeline. */
+        /** The node is out of recovery, on this timeline. */
         record Writable(int timeline) implements State {}
     }
 
@@ -43,7 +45,7 @@ final class Promotion {
         return seen(control.execute(SEEN));
     }
 
-    /** What an answer to {@link #SEEN} says. */
+    /** Returns the node's state from its result for {@link #SEEN}. */
     static State seen(Rows seen) {
         String segment = seen.get(0, "segment");
         return segment == null
@@ -51,7 +53,10 @@ final class Promotion {
                 : new State.Writable(Integer.parseInt(segment.substring(0, 8), 16));
     }
 
-    /** Sends the promotion, unless the node has promised itself to another or follows somebody. */
+    /**
+     * Calls {@code pg_promote()}, provided that the node still has this session's promise, has no
+     * {@code primary_conninfo}, and is in recovery. Throws otherwise.
+     */
     void send(ControlSession control) throws NodeException {
         String sent =
                 control.execute(
@@ -72,7 +77,7 @@ final class Promotion {
         }
     }
 
-    /** Waits for the timeline switch; the timeline that the node is on then. */
+    /** Waits for the timeline switch, and returns the node's new timeline. */
     int awaitSwitch(ControlSession control, Fork fork) throws NodeException {
         int[] timeline = new int[1];
         boolean switched =

@@ -26,10 +26,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way back [H1]: the recovery cannot complete, no candidate stands in the journal, and the old
- * primary lives. It holds every acknowledged commit of its epoch: in the journal's epoch it
- * promises, is armed again, unfenced, marked and sealed. A false alarm together with a lost voter
- * would otherwise be an outage for ever. The same for the candidate of an epoch that was given up.
+ * Reinstates the old primary when a recovery cannot complete, the journal has no candidate, and the
+ * old primary is alive [H1]. That node has every acknowledged commit of its epoch. In the journal's
+ * epoch, its promise is raised, it is armed and unfenced, the marker is written, and the epoch is
+ * sealed. Without this, a false alarm combined with a lost voter would cause a permanent outage.
+ * The promoted candidate of an abandoned epoch can be reinstated similarly.
  */
 final class Readoption {
 
@@ -46,11 +47,12 @@ final class Readoption {
     }
 
     /**
-     * Tries it in place of a promotion that cannot be; else the journal stays open. Where a
-     * candidate stands on record, its predecessor is taken back only if that candidate is proven
-     * void [H2]; else a candidate itself is, the newest that was promoted [H3].
+     * Tries a re-adoption when no standby can be promoted; if that fails too, the journal stays
+     * open. If an earlier candidate is recorded, the old primary is re-adopted only with proof that
+     * the candidate has acknowledged nothing and never will [H2]. Otherwise the most recent
+     * candidate that was promoted is chosen again [H3].
      *
-     * @param revoked R, whose logs prove it
+     * @param revoked the revoked standbys (R), whose WAL provides that proof
      */
     Outcome instead(
             Journal journal, Veto veto, Map<String, String> against, Collection<Revoked> revoked) {
@@ -78,9 +80,9 @@ final class Readoption {
     }
 
     /**
-     * Who runs as a primary on the sealed timeline: the old one, if it still does, and candidates
-     * on record that were to leave it [T10]. Those nobody may promote any more, and nobody can
-     * revoke.
+     * Returns the nodes that run as a primary on the sealed timeline: the old primary, if it still
+     * does, and recorded candidates that were killed before their timeline switch [T10]. Such nodes
+     * can no longer be promoted, and cannot be revoked.
      */
     private Set<String> standing(String oldPrimary) {
         Set<String> standing = new TreeSet<>();
@@ -106,7 +108,10 @@ final class Readoption {
         }
     }
 
-    /** Whoever of them is back first may go on: the decider names all. */
+    /**
+     * Leaves the journal open, and names every recorded candidate in the refusal, because the
+     * recovery may continue with whichever comes back first.
+     */
     private static Outcome unproven(
             Journal journal,
             Veto veto,
@@ -147,9 +152,10 @@ final class Readoption {
     }
 
     /**
-     * A candidate was promoted in an epoch that was given up, and lives: it goes on in this one,
-     * under a rule that asks as few of more voters. Being weaker, that is recorded before it is
-     * applied (I2), and needs no confirmation.
+     * Continues in this epoch with a candidate that was promoted in an abandoned epoch and is
+     * alive. Its new quorum rule has the same n, but includes all possible voters. Because that
+     * rule is weaker, it is recorded before it is applied (I2), and needs no confirmation. Returns
+     * empty if the candidate is unreachable or was not promoted from its recorded fork.
      */
     private Optional<Outcome> reissue(
             Journal journal, Journal.Candidate newest, Collection<Revoked> revoked) {
@@ -186,7 +192,7 @@ final class Readoption {
         }
     }
 
-    /** Goes on with a re-adoption that was begun. */
+    /** Continues a re-adoption that has already begun. */
     Outcome resume(Journal journal) {
         try (ControlSession control = access.control(journal.oldPrimary())) {
             return readopt(journal, control);
@@ -244,7 +250,7 @@ final class Readoption {
         return new Outcome.Sealed(topology);
     }
 
-    /** As it was, in this epoch. */
+    /** Returns the topology's quorum rule, carried over to the journal's epoch. */
     private DurabilityRule rule(Journal journal) {
         DurabilityRule before = topology().rule();
         return new DurabilityRule(
@@ -252,7 +258,8 @@ final class Readoption {
     }
 
     /**
-     * A change that was begun is not confirmed by this: a walsender may release by its names still.
+     * Carries a pending change of the quorum rule over to the journal's epoch. A re-adoption does
+     * not confirm the change, and a walsender may still release commits by the pending rule.
      */
     private static @Nullable DurabilityRule stillPending(Topology before, Journal journal) {
         DurabilityRule pending = before.pending();

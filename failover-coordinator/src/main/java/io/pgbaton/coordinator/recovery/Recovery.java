@@ -26,20 +26,21 @@ import org.jspecify.annotations.Nullable;
  * One run of a recovery (docs/failover.md, "Recovery, step by step"; docs/decisions/0003).
  *
  * <ol start="0">
- *   <li>dry check, no side effect ({@link io.pgbaton.coordinator.domain.DryCheck}, by the caller);
- *   <li>own: journal {epoch e+1, token, REVOKING};
- *   <li>fence early, in parallel, never waited for;
- *   <li>revoke every standby by the handshake (I4, I11, I12);
- *   <li>drain, read the position;
- *   <li>choose (I3, I5); journal candidate, rule and fork;
- *   <li>arm: the slots, and the rule's names (I6);
- *   <li>promote, look until the timeline switch is seen;
- *   <li>repoint the others that were revoked in this epoch and are on the line (I13);
- *   <li>seal: marker, proven; topology.
+ *   <li>Dry check, without side effects ({@link io.pgbaton.coordinator.domain.DryCheck}, run by the
+ *       caller).
+ *   <li>Own the epoch: write the journal {epoch e+1, token, REVOKING}.
+ *   <li>Fence the old primary early, in parallel and without waiting for the result.
+ *   <li>Revoke every standby by the handshake (I4, I11, I12).
+ *   <li>Drain: let each standby replay its WAL, and read its position.
+ *   <li>Choose the candidate (I3, I5), and journal it with the quorum rule and the fork.
+ *   <li>Arm the candidate: create the slots, and set {@code synchronous_standby_names} (I6).
+ *   <li>Promote the candidate, and poll until the timeline switch is visible.
+ *   <li>Repoint the other standbys that were revoked in this epoch and have not diverged (I13).
+ *   <li>Seal: write the marker, verify that it is acknowledged, and write the topology.
  * </ol>
  *
- * <p>A successor goes on with that candidate in that epoch, or abandons it with a new epoch (I10).
- * A time-out never ends in "promote anyway" (I9).
+ * <p>A successor of the decider continues with the same candidate in the same epoch, or abandons
+ * both for a new epoch (I10). A timeout never results in a promotion without proof (I9).
  */
 public final class Recovery {
 
@@ -47,7 +48,7 @@ public final class Recovery {
     private final JournalBook book;
     private final StepTimes times;
 
-    /** One run, in the hands of the thread that calls it. */
+    /** Creates one run of a recovery, which executes on the calling thread. */
     public Recovery(RecoveryContext context, JournalBook book) {
         this.context = context;
         this.book = book;
@@ -55,13 +56,14 @@ public final class Recovery {
     }
 
     /**
-     * Steps 1 to 9 of a new epoch.
+     * Runs steps 1 to 9 of a failover in a new epoch.
      *
-     * <p>Locked sessions to the standbys are opened while etcd takes the epoch: they change nothing
-     * on a node, and the first change, its promise, is asked for once the epoch is ours.
+     * <p>The locked sessions to the standbys are opened while the journal is being written to etcd.
+     * Opening them changes nothing on a node. The first change, raising the promise, waits until
+     * this decider owns the epoch.
      *
-     * @param also changes elsewhere that the epoch begins with in one transaction, such as what the
-     *     fleet counts
+     * @param also further etcd changes for the transaction that begins the epoch, such as the
+     *     fleet's count of failovers
      */
     public Outcome begin(String oldPrimary, String reason, Change<?>... also) {
         Journal planned =
@@ -78,10 +80,11 @@ public final class Recovery {
     }
 
     /**
-     * A failover that somebody ordered (docs/decisions/0041): in a new epoch; in the open one where
-     * nobody was chosen there; in place of the open one else. The steps are the same.
+     * Runs a forced failover that an operator requested (docs/decisions/0041), with the same steps
+     * as an automatic one. Continues the open epoch if it is still in REVOKING. Otherwise begins a
+     * new epoch, which replaces the open one if there is one.
      *
-     * @param open the open journal; null: none
+     * @param open the open journal, or null if there is none
      */
     public Outcome ordered(FailoverRequest order, FailoverReport found, @Nullable Journal open) {
         Instant now = context.clock().instant();
@@ -105,12 +108,12 @@ public final class Recovery {
             context.tellAborted(open, "abandoned", order.told());
         }
         context.tellStarted(journal, false);
-        // In place of an open epoch the old primary may be needed: it may have followed a
-        // candidate.
+        // // Do not run fence.command when an open epoch is replaced: the old primary may have
+        // become a standby of its candidate, and may be needed.
         return proceed(journal, open == null);
     }
 
-    /** Gives the open epoch up for a new one (I10), and recovers in that. */
+    /** Abandons the open epoch, and runs a recovery in a new one (I10). */
     public Outcome abandon(Journal open, String why) {
         Instant now = context.clock().instant();
         Journal ours = book.takeOver(open);
@@ -124,7 +127,7 @@ public final class Recovery {
         return proceed(journal, false);
     }
 
-    /** Goes on with an open journal, a predecessor's or our own. */
+    /** Continues an open journal, which this decider or a predecessor began. */
     public Outcome resume(Journal open) {
         boolean foreign = open.token() != book.token();
         Journal journal = book.takeOver(open);
@@ -162,7 +165,8 @@ public final class Recovery {
         List<DurabilityRule> all = Quorum.rules(topology(), book.epochs());
         Mandate mandate = mandate(journal);
         if (all.stream().anyMatch(rule -> rule.voters().contains(journal.oldPrimary()))) {
-            // It may have become a standby of the candidate whose rule that is (H5).
+            // // Revoke the old primary too: it may have become a standby of the candidate whose
+            // rule lists it (H5).
             revocation.openAfter(fence::awaitLooked, access, journal.oldPrimary());
         }
         revocation.gather(
@@ -202,7 +206,11 @@ public final class Recovery {
         };
     }
 
-    /** Where somebody stands for missing voters, everybody is waited for: one may have more. */
+    /**
+     * Returns whether the revoked standbys suffice to stop waiting for the others. If an operator
+     * has waived missing voters, all standbys are waited for, because any of them may have more
+     * WAL.
+     */
     private static boolean enough(
             Mandate mandate, List<DurabilityRule> rules, Set<String> revoked) {
         return mandate.proves()

@@ -20,11 +20,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a recovery of one cluster works with, in one term of its decider and under one version of
- * the cluster file.
+ * The dependencies of a recovery, for one cluster, one term of its decider and one version of the
+ * cluster file.
  *
- * @param guard asked before every step (I1)
- * @param clock for people only; decisions go by the monotonic clock
+ * @param guard the lease check before every step (I1)
+ * @param clock the wall clock, used only for reporting; decisions use the monotonic clock
  */
 public record RecoveryContext(
         ClusterSpec spec,
@@ -48,7 +48,7 @@ public record RecoveryContext(
         this(spec, dialer, guard, timing, events, clock, restart, ReplicationRoutes.NONE);
     }
 
-    /** With the cluster file's own way to restart a node. */
+    /** Creates a context that restarts nodes with the cluster file's {@code restart.command}. */
     public RecoveryContext(
             ClusterSpec spec,
             NodeDialer dialer,
@@ -60,14 +60,15 @@ public record RecoveryContext(
     }
 
     /**
-     * This context with another dialer: what is tried while all is well leaves the sessions alone
-     * that are kept for a recovery, and finds out whether new ones are let in.
+     * Returns a copy of this context with another dialer. Routine checks use this so that they
+     * leave the sessions reserved for a recovery alone, and also test whether new connections are
+     * accepted.
      */
     public RecoveryContext dialling(NodeDialer other) {
         return new RecoveryContext(spec, other, guard, timing, events, clock, restart, routes);
     }
 
-    /** How the nodes are reached in the name of this promise. */
+    /** Returns an access to the nodes on behalf of the given promise. */
     public NodeAccess access(Promise promise) {
         return new NodeAccess(dialer, spec, promise, guard, timing, routes);
     }
@@ -99,9 +100,9 @@ public record RecoveryContext(
     }
 
     /**
-     * Tells that nothing is begun.
+     * Publishes the event that a recovery was refused.
      *
-     * @param against what speaks against it, by node or by check
+     * @param against the blockers, by node or by pre-flight check
      */
     public void tellRefused(
             Epoch epoch, Veto veto, String why, Map<String, String> against, Instant at) {
@@ -109,7 +110,7 @@ public record RecoveryContext(
                 new RecoveryRefused(spec.name(), epoch.number(), veto.label(), why, against, at));
     }
 
-    /** Tells who is primary, by which rule. */
+    /** Publishes the topology: the primary and its quorum rule. */
     public void tellTopology(Topology topology) {
         events.publish(Sealing.changed(spec, topology));
     }

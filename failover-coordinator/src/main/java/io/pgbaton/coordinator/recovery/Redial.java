@@ -5,12 +5,12 @@ import io.pgbaton.connect.node.NodeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a standby end its stream and dial its primary afresh, for a stream that hangs looks like a
- * primary that commits nothing. A blank at the end of {@code primary_conninfo} is taken away or
- * added: whatever differs makes the startup process end the receiver and start another (PostgreSQL,
- * {@code StartupRereadConfig}), and where it leads stays the same.
+ * Makes a standby reconnect to its primary, because a hanging replication stream is
+ * indistinguishable from a primary that commits nothing. Adds or removes a trailing space in {@code
+ * primary_conninfo}: any change makes the startup process restart the walreceiver (PostgreSQL,
+ * {@code StartupRereadConfig}), and this one leaves the upstream unchanged.
  *
- * <p>It is also a trial: a standby that cannot store a setting could not be promoted either.
+ * <p>This also tests the standby: one that cannot store a setting could not be promoted either.
  */
 public final class Redial {
 
@@ -20,7 +20,10 @@ public final class Redial {
         this.access = access;
     }
 
-    /** Null once the standby has stored and loaded it, else what speaks against it. */
+    /**
+     * Makes the standby reconnect. Returns null once it has stored and reloaded the setting, and
+     * otherwise the reason for the failure.
+     */
     public @Nullable String of(String node) {
         try (ControlSession control = access.control(node)) {
             if (!control.execute("select pg_is_in_recovery()").isTrue()) {
@@ -28,7 +31,8 @@ public final class Redial {
             }
             String known = control.fileSetting("primary_conninfo");
             String plain = plain(known);
-            // One that follows nobody has nothing to dial: it only shows that it can store.
+            // // A standby without an upstream cannot reconnect. The write then only tests that it
+            // can store a setting.
             boolean done = plain.isEmpty() || !plain.equals(known);
             control.set("primary_conninfo", done ? plain : plain + " ");
             control.reload();
@@ -38,7 +42,10 @@ public final class Redial {
         }
     }
 
-    /** A conninfo without the blank that a redial may have left; empty where none is set. */
+    /**
+     * Returns a conninfo without the trailing space that a redial may have added, or an empty
+     * string for null.
+     */
     static String plain(@Nullable String conninfo) {
         return conninfo == null ? "" : conninfo.stripTrailing();
     }

@@ -8,9 +8,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients' sessions on a standby that its replay waits for: a report that still reads what the
- * primary has removed or locked since. A standby would wait for them as long as {@code
- * max_standby_streaming_delay} says, and everybody's writes for that standby.
+ * Terminates client sessions that block WAL replay on a standby, such as a report that still reads
+ * data that the primary has since removed or locked. Otherwise replay would wait for up to {@code
+ * max_standby_streaming_delay}, and all writes to the cluster would wait for that standby.
  */
 final class ReplayBlockers {
 
@@ -28,7 +28,10 @@ final class ReplayBlockers {
                     "BufferCleanup",
                     "relation");
 
-    /** Those that hold the lock it waits for, or else an old view of the data. */
+    /**
+     * Terminates the sessions that hold the lock for which replay is waiting or, in other
+     * conflicts, all that hold a snapshot.
+     */
     private static final String END =
             """
             select count(pg_terminate_backend(client.pid))
@@ -51,9 +54,9 @@ final class ReplayBlockers {
     private ReplayBlockers() {}
 
     /**
-     * Ends them, where there are any.
+     * Terminates the blocking sessions if replay is waiting in a recovery conflict.
      *
-     * @param waits what the startup process waits in; null: nothing
+     * @param waits the wait event of the startup process, or null if it is not waiting
      */
     static void end(ControlSession control, @Nullable String waits) throws NodeException {
         if (waits == null || !CONFLICTS.contains(waits)) {

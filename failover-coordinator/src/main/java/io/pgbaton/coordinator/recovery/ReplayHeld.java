@@ -1,6 +1,9 @@
 package io.pgbaton.coordinator.recovery;
 
-/** A standby was not revoked because that would override its delay or an operator's pause. */
+/**
+ * Thrown when a standby is not revoked because that would override its replay delay or an
+ * operator's pause.
+ */
 final class ReplayHeld extends NotRevoked {
     private static final long serialVersionUID = 1L;
 

@@ -8,8 +8,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Readies revoked standbys to follow a candidate while its promotion takes effect: all of step 8
- * that leads nowhere yet ({@link Repointing#ready}). They are sent only once the switch was seen.
+ * Prepares revoked standbys to follow the candidate while its promotion is in progress, by applying
+ * the settings of step 8 that have no effect without an upstream ({@link Repointing#ready}). The
+ * standbys are repointed only after the timeline switch has been observed.
  */
 final class RepointPreparation {
 
@@ -17,7 +18,7 @@ final class RepointPreparation {
     private final DurabilityRule rule;
     private final Map<String, AsyncStep<Kept>> begun = new TreeMap<>();
 
-    /** The restore_command that a node keeps; null: none. */
+    /** The {@code restore_command} saved on a node, or null if there is none. */
     private record Kept(@Nullable String restoreCommand) {}
 
     private RepointPreparation(NodeAccess access, DurabilityRule rule) {
@@ -25,12 +26,12 @@ final class RepointPreparation {
         this.rule = rule;
     }
 
-    /** Of nobody yet: each is readied when it is asked for. */
+    /** Returns an instance that prepares no standby in advance, but each one on demand. */
     static RepointPreparation later(NodeAccess access, DurabilityRule rule) {
         return new RepointPreparation(access, rule);
     }
 
-    /** Of all these but the rule's primary, begun now. */
+    /** Starts preparing all these standbys now, except the rule's primary. */
     static RepointPreparation now(
             NodeAccess access, DurabilityRule rule, Collection<Standby> revoked) {
         RepointPreparation preparation = new RepointPreparation(access, rule);
@@ -46,8 +47,8 @@ final class RepointPreparation {
     }
 
     /**
-     * The restore_command that a standby keeps, once it is ready; null: none. Its failure to be
-     * readied is thrown here.
+     * Waits until a standby is prepared, and returns the {@code restore_command} saved on it, or
+     * null if there is none. Throws if the preparation failed.
      */
     @Nullable String kept(Standby standby) throws NodeException {
         AsyncStep<Kept> ready = begun.get(standby.node());

@@ -12,9 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Step 8 on one standby: follow the new primary through this epoch's slot, without a restart. Only
- * for a standby that was revoked in this epoch and is on the same line, at or before the fork
- * (I13).
+ * Recovery step 8 on one standby: makes it follow the new primary through this epoch's slot,
+ * without a restart. Use only for a standby that was revoked in this epoch, and whose WAL is a
+ * prefix of the primary's, ending at or before the fork (I13).
  */
 final class Repointing {
 
@@ -25,10 +25,10 @@ final class Repointing {
     }
 
     /**
-     * Sends it to the rule's primary.
+     * Repoints the standby to the rule's primary.
      *
-     * @param restoreCommand what it was before the revocation, where that is known; the node has
-     *     kept it, too
+     * @param restoreCommand the {@code restore_command} from before the revocation, or null if
+     *     unknown; it is also saved on the node
      */
     void repoint(ControlSession control, DurabilityRule rule, @Nullable String restoreCommand)
             throws NodeException {
@@ -36,11 +36,11 @@ final class Repointing {
     }
 
     /**
-     * All that leads nowhere yet: the slot that it will use, and what any standby has. Without an
-     * upstream nothing comes of it, so it may be done before there is a primary to be sent to; and
-     * it is done once more by whoever sends it elsewhere.
+     * Sets {@code primary_slot_name} and the standby defaults. These have no effect until {@code
+     * primary_conninfo} is set, so this may run before the new primary is promoted. Repointing the
+     * standby to another primary repeats it.
      *
-     * @return the restore_command that the node keeps; null: none
+     * @return the {@code restore_command} saved on the node, or null if there is none
      */
     @Nullable String ready(ControlSession control, DurabilityRule rule) throws NodeException {
         String node = control.address().node();
@@ -60,10 +60,12 @@ final class Repointing {
     }
 
     /**
-     * The rest, on one that is {@link #ready}.
+     * Completes the repointing after {@link #ready}: restores {@code restore_command}, sets {@code
+     * primary_conninfo}, and reloads.
      *
-     * @param kept the restore_command that the node keeps
-     * @param restoreCommand what it was, where that is known otherwise
+     * @param kept the {@code restore_command} saved on the node, or null
+     * @param restoreCommand the previous value from another source, used if none is saved on the
+     *     node
      */
     void send(
             ControlSession control,
@@ -72,14 +74,15 @@ final class Repointing {
             @Nullable String restoreCommand)
             throws NodeException {
         KeptRestoreCommand.giveBack(control, kept, restoreCommand);
-        // Last: where it stands in the file, all the rest does.
+        // // Set this last, so that its presence in the file implies that all other settings are
+        // there.
         control.set("primary_conninfo", conninfo(control.address().node(), rule.primary()));
         control.reload();
     }
 
     /**
-     * Whether it was sent there before, through the slot of this epoch, and has loaded that: a
-     * fresh connection sees what the files say.
+     * Returns whether the standby was already repointed to the rule's primary through this epoch's
+     * slot, and has loaded those settings, which is checked on a new connection.
      */
     boolean follows(ControlSession control, DurabilityRule rule) throws NodeException {
         String node = control.address().node();

@@ -9,16 +9,17 @@ import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**
- * Treats running transactions as the request's options say. The wait of step 1 is over when the
- * switchover begins, because it may be too long for the decider's thread.
+ * Handles running transactions according to the drain options of a switchover request. The wait of
+ * step 1 takes place before the switchover begins, because it may be too long to block the
+ * decider's thread.
  */
 public final class RequestedDrain implements Drain {
 
     private static final Logger LOG = Logger.getLogger(RequestedDrain.class);
 
     /**
-     * While a pool is waited for, the primary is polled this often, so that its failure or the
-     * lease's end stops the wait.
+     * The interval at which the primary is polled while waiting for a pool, so that a failure of
+     * the primary or the loss of the lease ends the wait.
      */
     private static final Duration POLL = Duration.ofMillis(20);
 
@@ -28,6 +29,8 @@ public final class RequestedDrain implements Drain {
     private Duration pause;
 
     /**
+     * Creates the drain for one switchover.
+     *
      * @param waitedFrom when the wait of step 1 began, by the primary's clock
      */
     public RequestedDrain(RecoveryContext context, DrainPlan plan, String waitedFrom) {
@@ -39,11 +42,15 @@ public final class RequestedDrain implements Drain {
 
     @Override
     public void calm(Standstill standstill) throws NodeException, GivenUp {
-        // Transactions that began during the wait are left to step 3. This only refuses a standby.
+        // // Transactions that began during the wait are left to step 3. This call only aborts the
+        // switchover if the node is a standby.
         standstill.blocking(Deadline.after(Duration.ZERO));
     }
 
-    /** Transactions that outlasted step 1 are terminated while other clients still work. */
+    /**
+     * With {@code --terminate}, terminates the transactions that outlasted step 1, while other
+     * clients can still work.
+     */
     @Override
     public void beforePause(Standstill standstill) throws NodeException {
         if (!plan.terminate()) {
@@ -52,7 +59,8 @@ public final class RequestedDrain implements Drain {
         ClientTransactions transactions = standstill.transactions();
         terminate(transactions, waitedFrom);
         if (transactions.ofSuperuser(waitedFrom)) {
-            // It can be terminated only together with all others, so do not queue clients for it.
+            // // A superuser's session can be terminated only together with all others, so do not
+            // keep clients paused for the whole drain timeout.
             pause = context.timing().switchover();
         }
     }
@@ -79,7 +87,7 @@ public final class RequestedDrain implements Drain {
                             ? transactions.blocking(pausedFrom) + "; " + plan.advice()
                             : PoolPauses.notPaused(missing, transactions, plan.advice()));
         }
-        // A pool that never paused starts new transactions all the time: those are spared.
+        // // A pool that never paused keeps starting new transactions. Do not terminate those.
         String begunBy = transactions.ago(pause.dividedBy(2));
         terminate(transactions, begunBy);
         if (transactions.ofSuperuser(begunBy)) {

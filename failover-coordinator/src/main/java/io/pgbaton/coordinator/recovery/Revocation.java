@@ -17,22 +17,25 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Steps 3 and 4 on one standby: revoke by the handshake, then drain (I4, I11, I12).
+ * Recovery steps 3 and 4 on one standby: disconnects it from its upstream by a handshake (revoke),
+ * then lets it replay the WAL that it has (drain) (I4, I11, I12).
  *
  * <ol>
- *   <li>promise first, then no upstream: {@code primary_conninfo} and, where set, {@code
- *       restore_command} empty, the latter kept on the node ({@link #write}); reload;
- *   <li>wait until they are loaded, by the <em>postmaster</em>;
- *   <li>only then ask replay to pause (asked together with the reload it hung, the receiver
- *       streaming on); only the startup process itself can reach 'paused', so it has re-read its
- *       files [T3];
- *   <li>revoked: 'paused', no walreceiver process [T2], still in recovery [T7, T9]. 'Paused' with a
- *       receiver alive [T8]: resume, wait until it is gone, pause again;
- *   <li>resume, and let it replay what it has; a stalled LSN is not drained.
+ *   <li>Raise the promise. Then clear {@code primary_conninfo} and, if set, {@code
+ *       restore_command}, which is saved on the node ({@link #write}). Reload.
+ *   <li>Wait until the <em>postmaster</em> has loaded these settings.
+ *   <li>Only then request a pause of replay. (Requested together with the reload, the pause can
+ *       hang while the walreceiver keeps streaming.) Only the startup process itself can reach the
+ *       state 'paused', so that state proves that it has reread the configuration [T3].
+ *   <li>The standby is revoked when it is 'paused', has no walreceiver process [T2], and is still
+ *       in recovery [T7, T9]. If it is 'paused' with a live walreceiver [T8], resume, wait for the
+ *       walreceiver to exit, and pause again.
+ *   <li>Resume, and let the standby replay the WAL that it has. A stalled replay LSN does not count
+ *       as drained.
  * </ol>
  *
- * <p>A standby whose replay waits for its delay, or is paused by an operator, only loses its
- * upstream, and {@link ReplayHeld} is thrown, unless the caller asks to override that.
+ * <p>A standby whose replay waits for its delay or is paused by an operator only loses its
+ * upstream, and {@link ReplayHeld} is thrown, unless the caller chooses to override that.
  */
 public final class Revocation {
 
@@ -75,15 +78,20 @@ public final class Revocation {
             Set.of("RecoveryRetrieveRetryInterval", "RecoveryWalStream");
 
     /**
-     * The startup process may sleep out an interval that began before the last WAL came: the reload
-     * before wakes it, and only a longer look proves that it found nothing more.
+     * How long the startup process must wait for WAL continuously before the standby counts as
+     * drained. The process may still be in a sleep that began before the last WAL arrived. The
+     * preceding reload wakes it, and only a longer observation proves that it found nothing more to
+     * replay.
      */
     private static final Duration PARKED_FOR = Duration.ofMillis(30);
 
     private final NodeAccess access;
     private final boolean spareHeld;
 
-    /** One that revokes a held standby, too: it lifts a pause, and waits for a delay to pass. */
+    /**
+     * Creates a revocation that also revokes a held standby: it resumes paused replay, and waits
+     * for a replay delay to pass.
+     */
     Revocation(NodeAccess access) {
         this(access, false);
     }
@@ -93,14 +101,17 @@ public final class Revocation {
         this.spareHeld = spareHeld;
     }
 
-    /** One that throws {@link ReplayHeld} for a held standby. */
+    /**
+     * Returns a revocation that throws {@link ReplayHeld} for a standby whose replay is delayed or
+     * paused by an operator.
+     */
     static Revocation sparingHeld(NodeAccess access) {
         return new Revocation(access, true);
     }
 
     /**
-     * Revokes, drains, and reads the position, on a session that is open and locked already; it
-     * stays the caller's on failure.
+     * Revokes and drains a standby and reads its position, in a locked session that is already
+     * open. On failure, the caller remains responsible for closing the session.
      */
     Standby with(String node, ControlSession control) throws NodeException, NotRevoked {
         Files files = look(control);
@@ -110,23 +121,30 @@ public final class Revocation {
     }
 
     /**
-     * What stands in a standby's files. While the lock is held nobody else changes it, so that it
-     * may be read before anything is decided.
+     * The relevant settings in a standby's configuration files. No other control session changes
+     * them while the lock is held, so they may be read before anything is decided.
      *
-     * @param unnamed whether its synchronous_standby_names are nobody's already
-     * @param restoreCommand null: none
-     * @param upstream whether it has a primary_conninfo
-     * @param slot its primary_slot_name, or the mark that is stored there
+     * @param unnamed whether {@code synchronous_standby_names} is already {@link StandbyNames#NONE}
+     * @param restoreCommand the {@code restore_command}, or null if there is none
+     * @param upstream whether {@code primary_conninfo} is set
+     * @param slot the {@code primary_slot_name}, which may instead hold a flag such as {@link
+     *     SlotNames#KEEP_PAUSE}
      */
     record Files(boolean unnamed, @Nullable String restoreCommand, boolean upstream, String slot) {
 
-        /** Whether a pause is an operator's: pgbaton pauses only standbys without an upstream. */
+        /**
+         * Returns whether a pause of replay, if there is one, was requested by an operator. pgbaton
+         * pauses only standbys that have no upstream.
+         */
         boolean pauseIsOperators() {
             return upstream || slot.equals(SlotNames.KEEP_PAUSE);
         }
     }
 
-    /** Looks, and changes nothing. */
+    /**
+     * Reads the standby's settings without changing anything. Throws {@link NotRevoked} if the node
+     * is not a standby.
+     */
     Files look(ControlSession control) throws NodeException, NotRevoked {
         if (!control.execute("select pg_is_in_recovery()").isTrue()) {
             throw new NotRevoked("is not a standby");
@@ -146,10 +164,10 @@ public final class Revocation {
     }
 
     /**
-     * Takes away, in the files alone, on a standby that has promised in this session: it goes on as
-     * it was until they are loaded.
+     * Removes the standby's upstream from its configuration files, without reloading, so it keeps
+     * replicating for now. The promise must already have been raised in this session.
      *
-     * @return whether its replay is paused or delayed
+     * @return whether the standby's replay is paused or delayed
      */
     boolean write(ControlSession control, Files files) throws NodeException {
         ReplayMode mode = ReplayMode.read(control);
@@ -164,7 +182,10 @@ public final class Revocation {
         return mode.pausedOrDelayed();
     }
 
-    /** All the rest, on a standby in whose files it stands. */
+    /**
+     * Completes the revocation after {@link #write}: reloads, performs the handshake, drains the
+     * standby, and reads its position.
+     */
     Standby written(String node, ControlSession control, Files files)
             throws NodeException, NotRevoked {
         control.reload();
@@ -185,7 +206,10 @@ public final class Revocation {
         }
     }
 
-    /** What this session sees may have been read before the postmaster did [T12]. */
+    /**
+     * Waits until both this session and the postmaster have loaded the new settings. The session
+     * may read the files before the postmaster does [T12].
+     */
     private void awaitLoaded(String node, ControlSession control) throws NodeException, NotRevoked {
         if (!Poll.within(access.timing().step())
                 .until(() -> control.execute(NO_UPSTREAM).isTrue())) {
@@ -195,9 +219,10 @@ public final class Revocation {
     }
 
     /**
-     * The pause counts only when it was asked for after the new values were seen: one that stood
-     * before (a predecessor's, or an operator's that is overridden) is lifted first and seen to be
-     * left.
+     * Performs the pause handshake, resumes replay, and returns the result of {@link #REPLAY}. A
+     * pause is proof only if it was requested after the new settings were loaded. An earlier pause
+     * (by a previous decider, or by an operator who is being overridden) is therefore lifted first,
+     * and replay must be seen to leave it.
      */
     private Rows park(ControlSession control, Files files) throws NodeException, NotRevoked {
         Poll poll = Poll.within(access.timing().step());
@@ -217,7 +242,7 @@ public final class Revocation {
                     control.address().node());
         }
         if (files.slot().equals(SlotNames.KEEP_PAUSE) || (paused && files.upstream())) {
-            // The next pause is ours.
+            // // Clear the flag that marks an operator's pause: the next pause is pgbaton's own.
             control.set("primary_slot_name", "");
         }
         if (paused) {
@@ -251,9 +276,11 @@ public final class Revocation {
     }
 
     /**
-     * Ends the revocation of a held standby.
+     * Returns the exception that ends the revocation of a held standby, after flagging the standby
+     * if necessary.
      *
-     * @param mark whether pgbaton has no pause on it, so that any pause is an operator's
+     * @param mark whether pgbaton has no pause of its own on the standby; if so, the standby is
+     *     flagged so that any pause is later recognized as an operator's
      */
     private static ReplayHeld held(
             ControlSession control, Files files, boolean mark, boolean paused)
@@ -265,7 +292,10 @@ public final class Revocation {
         return new ReplayHeld(paused);
     }
 
-    /** Asks for the pause where it is not asked for yet; true once the handshake is complete. */
+    /**
+     * Advances the pause handshake by one step, requesting the pause once the walreceiver has
+     * exited. Returns true when replay is paused and there is no walreceiver.
+     */
     private boolean pausedWithoutReceiver(ControlSession control, Rows state) throws NodeException {
         if (!"t".equals(state.get(0, "standby"))) {
             throw new NodeException(
@@ -299,7 +329,9 @@ public final class Revocation {
     }
 
     /**
-     * Most have replayed it by now; a reload, which each process of the node reads, is for others.
+     * Waits until the standby has replayed the WAL that it received. Most standbys already have.
+     * Only the others get a reload to wake the startup process, because every process on the node
+     * must handle a reload.
      */
     private void drain(ControlSession control, Files files, Rows replay)
             throws NodeException, NotRevoked {

@@ -14,22 +14,28 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a sealed epoch leaves behind: the topology, the hold, the events. */
+/** Creates the topology, the hold and the events that result from sealing an epoch. */
 public final class Sealing {
 
-    /** A smaller difference is rounding, or the time that etcd took to store the seal. */
+    /**
+     * The minimum untimed duration that is reported as a step. A smaller difference is due to
+     * rounding, or to the time that etcd took to store the seal.
+     */
     private static final Duration NOTICEABLE = Duration.ofMillis(100);
 
     private Sealing() {}
 
-    /** The topology in which a rule is in force from now on. */
+    /** Returns a topology in which the given quorum rule applies from now on. */
     public static Topology topology(
             RecoveryContext context, DurabilityRule rule, int timeline, String why) {
         return new Topology(
                 rule.epoch(), rule.primary(), rule, null, timeline, context.clock().instant(), why);
     }
 
-    /** After an automatic failover the cluster is held, where the spec says for how long. */
+    /**
+     * Returns the hold that blocks automatic failovers for {@code failover.blockAfter} after a
+     * failover. Returns null after a switchover, or if that setting is zero.
+     */
     static @Nullable Hold hold(RecoveryContext context, Journal journal) {
         Duration block = context.spec().failover().blockAfter();
         if (journal.kind() != Journal.Kind.FAILOVER || block.isZero()) {
@@ -44,7 +50,7 @@ public final class Sealing {
                 now.plus(block));
     }
 
-    /** Tells that a recovery ended with a new epoch. */
+    /** Publishes the new topology, and the event that the recovery has completed. */
     public static void tell(
             RecoveryContext context,
             Topology topology,
@@ -68,9 +74,9 @@ public final class Sealing {
     }
 
     /**
-     * A recovery that was refused for a while, or taken over by another coordinator, has timed only
-     * its last attempt. The time before that becomes the first step, so that the steps add up to
-     * the whole recovery.
+     * Returns the step durations, preceded by a step "wait" for any untimed period, so that they
+     * add up to the whole recovery. A recovery that was refused for a while, or taken over by
+     * another coordinator, has timed only its last attempt.
      */
     private static Map<String, Long> withWait(Map<String, Long> millis, Duration whole) {
         long untimed = whole.toMillis() - millis.values().stream().mapToLong(Long::longValue).sum();
@@ -83,7 +89,7 @@ public final class Sealing {
         return all;
     }
 
-    /** The event that tells a topology. */
+    /** Returns the event that announces a topology. */
     static TopologyChanged changed(ClusterSpec spec, Topology topology) {
         return new TopologyChanged(
                 spec.name(),

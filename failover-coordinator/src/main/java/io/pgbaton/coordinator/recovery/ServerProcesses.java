@@ -1,22 +1,26 @@
 package io.pgbaton.coordinator.recovery;
 
 /**
- * What to select a server's processes from while clients wait: the functions below {@code
- * pg_stat_activity} and {@code pg_stat_replication}. The views join roles and databases to them,
- * and planning that takes five to ten times as long as the answer.
+ * FROM clauses for querying a server's processes quickly while clients are waiting. They call the
+ * functions that underlie {@code pg_stat_activity} and {@code pg_stat_replication}. The views also
+ * join roles and databases, and planning those joins takes five to ten times as long as executing
+ * the query.
  *
- * <p>Source: PostgreSQL, system_views.sql, the definitions of both views. The columns have the
- * views' names; a role is given by its oid ({@code usesysid}) alone.
+ * <p>Source: PostgreSQL, system_views.sql, the definitions of both views. The columns have the same
+ * names as in the views, but a role is given only by its OID ({@code usesysid}).
  */
 final class ServerProcesses {
 
-    /** One row for each process. */
+    /** A FROM clause with one row for each server process. */
     static final String ALL = "pg_stat_get_activity(null)";
 
-    /** One row for each walsender, without the name of its standby. */
+    /** A FROM clause with one row for each walsender, without the name of its standby. */
     static final String WALSENDERS = "pg_stat_get_wal_senders()";
 
-    /** One row for each walsender, with the name of its standby as {@code application_name}. */
+    /**
+     * A FROM clause with one row for each walsender, with the name of its standby as {@code
+     * application_name}.
+     */
     static final String NAMED_WALSENDERS = WALSENDERS + " join " + ALL + " using (pid)";
 
     private ServerProcesses() {}

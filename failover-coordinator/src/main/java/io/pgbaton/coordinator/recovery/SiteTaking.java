@@ -20,8 +20,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a site begins an epoch in which it gets the writes (docs/failover.md, "Two sites"). Each way
- * ends with an open journal, which goes on as any {@link Recovery} does.
+ * Begins an epoch in which this site becomes the active site (docs/failover.md, "Two sites"). Each
+ * method of doing so leaves an open journal, which is then continued like any other {@link
+ * Recovery}.
  */
 public final class SiteTaking {
     private final RecoveryContext context;
@@ -35,9 +36,10 @@ public final class SiteTaking {
     }
 
     /**
-     * Has the pools here pause until the other site's word comes; no node is touched.
+     * Opens a journal that only pauses this site's pools until the other site hands over. No node
+     * is changed.
      *
-     * @param known the newest epoch that is known of the other site
+     * @param known the newest known epoch of the other site
      */
     public Journal await(Epoch known, String why) {
         Journal journal =
@@ -47,10 +49,11 @@ public final class SiteTaking {
     }
 
     /**
-     * Takes the baton by one node, which has to have it, and must not have promised the other site
-     * to leave it (I15).
+     * Takes the baton by raising the promise of one node. The node must have the baton, and the
+     * other site must not have raised its promise in order to stay active (I15).
      *
-     * @return the journal, which still waits; empty where it cannot be taken by this node
+     * @return the journal, still in its waiting step, or empty if the baton cannot be taken on this
+     *     node
      */
     public Optional<Journal> claim(Baton baton, String node) {
         Journal journal =
@@ -80,10 +83,10 @@ public final class SiteTaking {
     }
 
     /**
-     * Goes on after a claim.
+     * Turns the journal of a successful {@link #claim} into a recovery at this site.
      *
-     * @param standbys all of which are to be revoked before one is chosen; the one of the claim is
-     *     among them
+     * @param standbys the standbys that must all be revoked before a candidate is chosen, including
+     *     the node that was claimed
      */
     public void take(Journal claimed, Collection<String> standbys) {
         book.site()
@@ -93,10 +96,10 @@ public final class SiteTaking {
     }
 
     /**
-     * Begins a failover to this site on a person's word.
+     * Begins a forced failover to this site, at an operator's request.
      *
      * @param known the newest epoch that any node is known to have promised
-     * @param standbys all of which are to be revoked before one is chosen
+     * @param standbys the standbys that must all be revoked before a candidate is chosen
      */
     public void force(Epoch known, Collection<String> standbys, String why) {
         begin(
@@ -105,8 +108,9 @@ public final class SiteTaking {
     }
 
     /**
-     * Has the site that served last go on, on a person's word, in an epoch above what the other one
-     * may have begun unseen: its primary is re-adopted, or replaced.
+     * Makes the site that was last active resume that role, at an operator's request. The new epoch
+     * is above any that the other site may have begun unnoticed. This site's primary is re-adopted
+     * or replaced.
      *
      * @param known the newest epoch that any node is known to have promised
      */
@@ -118,7 +122,11 @@ public final class SiteTaking {
                 null);
     }
 
-    /** For a recovery each of these may be the only one that has the newest commit (I3). */
+    /**
+     * Returns the current topology with the quorum rule {@code ANY 1} of these standbys. A recovery
+     * must then revoke all of them, because any one may be the only node with the newest commit
+     * (I3).
+     */
     private Topology base(Collection<String> standbys) {
         Topology followed = topology();
         return followed.withRule(

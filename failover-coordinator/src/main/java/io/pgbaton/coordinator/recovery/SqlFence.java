@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Fences an old primary that still answers: its promise is raised, no commit can be acknowledged
- * there any more, new transactions are read-only, and clients are <em>terminated</em> (never
- * cancelled: a cancelled wait for a standby is answered as success).
+ * Fences an old primary that still responds: raises its promise, prevents it from acknowledging
+ * commits, makes new transactions read-only, and <em>terminates</em> its clients. Queries are never
+ * canceled, because a canceled wait for a synchronous standby is reported to the client as a
+ * successful commit.
  */
 public final class SqlFence {
 
@@ -20,10 +21,10 @@ public final class SqlFence {
     }
 
     /**
-     * Fences a node that takes writes; leaves a standby alone.
+     * Fences a node unless it is a standby.
      *
-     * @param wanted asked before each step
-     * @return whether it is fenced: false for a standby, or when nobody wanted it any more
+     * @param wanted checked before each step; fencing stops when it returns false
+     * @return whether the node was fenced; false for a standby, or if fencing was stopped
      */
     public boolean fence(String node, BooleanSupplier wanted) throws NodeException {
         try (ControlSession control = access.control(node)) {

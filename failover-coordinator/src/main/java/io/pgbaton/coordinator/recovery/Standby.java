@@ -5,11 +5,12 @@ import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.domain.Revoked;
 
 /**
- * A standby that this decider revoked: the facts, and the sessions that it was done with, which go
- * on through arm, promote and repoint, so that no step needs to take the lock again.
+ * A standby that this decider has revoked, with its state and the sessions used to revoke it. The
+ * sessions stay open for arming, promoting and repointing, so that no step has to take the lock
+ * again.
  *
  * @param control the locked session
- * @param replication a look over the replication protocol
+ * @param replication a session over the replication protocol, used only for reading
  */
 record Standby(Revoked facts, ControlSession control, Session replication)
         implements AutoCloseable {

@@ -15,24 +15,27 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a living primary to a standstill, in one locked session (I11), so that another can take
- * over all that it has:
+ * Stops all writes on a live primary, in one locked session (I11), so that another node can take
+ * over without data loss:
  *
  * <ol>
- *   <li>{@link #awaitTransactions}, a look only: those that run now end;
- *   <li>{@link #prepare}: promise and names that nobody has, in its files and not loaded;
- *   <li>the same look once more, while the pools are paused: those of clients that are connected
- *       directly end;
- *   <li>{@link #reach}: read-only, reload; the postmaster has loaded the names, and <em>every</em>
- *       walsender has [V8]. A walsender goes by what it has loaded itself: one that lags would
- *       release a commit by the old rule;
- *   <li>clients that connected before that proof are terminated, and gone;
- *   <li>one more record is flushed, so that what was committed asynchronously is, too;
- *   <li>the candidate has flushed all of it.
+ *   <li>{@link #awaitTransactions} waits for the running transactions to end, and changes nothing.
+ *   <li>{@link #prepare} raises the promise and writes a {@code synchronous_standby_names} that
+ *       matches no standby, without reloading.
+ *   <li>While the pools are paused, the wait is repeated for the transactions of directly connected
+ *       clients.
+ *   <li>{@link #reach} makes the primary read-only, reloads, and verifies that the postmaster and
+ *       <em>every</em> walsender have loaded the new {@code synchronous_standby_names} [V8]. Each
+ *       walsender uses the value that it has loaded itself, so one that lags would release a commit
+ *       by the old quorum rule.
+ *   <li>Clients that connected before that verification are terminated, and their exit is awaited.
+ *   <li>One more WAL record is flushed, which also flushes all asynchronous commits.
+ *   <li>The candidate must flush all of that WAL.
  * </ol>
  *
- * <p>{@code sync_priority} of a walsender is what that walsender found for itself in the names it
- * has loaded (PostgreSQL, walsender.c and syncrep.c, SyncRepInitConfig), 0 when it is not named.
+ * <p>Each walsender computes its {@code sync_priority} from the {@code synchronous_standby_names}
+ * that it has loaded (PostgreSQL, walsender.c and syncrep.c, SyncRepInitConfig). The priority is 0
+ * if its standby is not listed.
  */
 public final class Standstill implements AutoCloseable {
 
@@ -47,14 +50,20 @@ public final class Standstill implements AutoCloseable {
     private final String primary;
     private final AsyncStep<ControlSession> opening;
 
-    /** Begins to open the session at once, beside what the caller does meanwhile. */
+    /**
+     * Starts opening the locked session on another thread, so that the caller can do other work in
+     * the meantime.
+     */
     public Standstill(NodeAccess access, String primary) {
         this.access = access;
         this.primary = primary;
         this.opening = AsyncStep.start("control-" + primary, () -> access.control(primary));
     }
 
-    /** Waits for the transactions that run now; what begins later is short, or is terminated. */
+    /**
+     * Waits for the transactions that are running now, and throws {@link GivenUp} if one outlasts
+     * the deadline. Transactions that begin later either end quickly or are terminated.
+     */
     public void awaitTransactions(Deadline deadline) throws NodeException, GivenUp {
         Optional<String> blocking = blocking(deadline);
         if (blocking.isPresent()) {
@@ -62,7 +71,10 @@ public final class Standstill implements AutoCloseable {
         }
     }
 
-    /** Waits for the transactions that run now, and names those that outlast the deadline. */
+    /**
+     * Waits for the transactions that are running now, and describes those that outlast the
+     * deadline.
+     */
     Optional<String> blocking(Deadline deadline) throws NodeException, GivenUp {
         List<Rows> first =
                 opening.join()
@@ -82,16 +94,17 @@ public final class Standstill implements AutoCloseable {
                 : Optional.of(transactions.blocking(begunBy));
     }
 
-    /** The clients' transactions, as the locked session sees them. */
+    /** Returns the clients' transactions, queried through the locked session. */
     ClientTransactions transactions() {
         return new ClientTransactions(
                 sql -> opening.join().execute(sql), ClientTransactions.ownRoles(access.spec()));
     }
 
     /**
-     * Promise, and names that nobody has: in its files, so that nobody waits for the disk later. It
-     * goes on as it was until they are loaded. Read-only is not for now: a client's session that
-     * was idle at the last reload reads the files when its next command comes [T12].
+     * Raises the promise and writes a {@code synchronous_standby_names} that matches no standby, in
+     * advance, so that paused clients need not wait for these disk writes. The primary is
+     * unaffected until the reload. The read-only setting must not be written yet: a client session
+     * that was idle during the last reload reads the files at its next command [T12].
      */
     public void prepare() throws NodeException {
         ControlSession control = opening.join();
@@ -100,11 +113,14 @@ public final class Standstill implements AutoCloseable {
     }
 
     /**
-     * All the rest, of a primary that is prepared and whose pools are paused.
+     * Stops all writes on a prepared primary whose pools are paused, and waits until the candidate
+     * has flushed all of its WAL.
      *
-     * @param sealed the epoch that the primary was sealed in
-     * @param held the standbys whose streams end before that position is read
-     * @return what the new primary must have: all that was flushed, hence all that was acknowledged
+     * @param sealed the epoch in which the primary was sealed
+     * @param held the standbys whose replication streams are terminated before the final position
+     *     is read
+     * @return the primary's flush position, which covers every acknowledged commit and which the
+     *     new primary must have reached
      */
     Lsn reach(Epoch sealed, String candidate, Set<String> held, Deadline deadline)
             throws NodeException, GivenUp {
@@ -125,10 +141,10 @@ public final class Standstill implements AutoCloseable {
     }
 
     /**
-     * Brings a prepared primary to a standstill, and waits for no candidate: nothing is
-     * acknowledged there any more, and nobody writes.
+     * Stops all writes on a prepared primary, without waiting for a candidate. Afterwards the
+     * primary acknowledges no commits, and no client writes to it.
      *
-     * @return all that was flushed
+     * @return the primary's flush position
      */
     public Lsn halt(Epoch sealed, Deadline deadline) throws NodeException, GivenUp {
         ControlSession control = opening.join();
@@ -140,9 +156,10 @@ public final class Standstill implements AutoCloseable {
     }
 
     /**
-     * That this session has read the names tells that they count, and nothing of anybody else
-     * [T12]. The postmaster signals its children when it has read them; so the walsenders are
-     * looked at after that.
+     * Verifies that the postmaster and all walsenders have loaded the fencing value of {@code
+     * synchronous_standby_names}. Seeing the value in this session shows that it takes effect, but
+     * not that any other process has loaded it [T12]. The postmaster signals its children after it
+     * has reloaded, so the walsenders are checked last.
      */
     private void prove(Deadline deadline) throws NodeException, GivenUp {
         String loaded =
@@ -158,8 +175,10 @@ public final class Standstill implements AutoCloseable {
     }
 
     /**
-     * The function ends superusers' sessions, too, and the monitors', which would all dial anew
-     * while clients wait: so it is called only where a superuser is there.
+     * Terminates the client sessions, and waits until they have exited. {@code
+     * pgbaton.terminate_clients()} is used only if a superuser is connected: it can terminate
+     * superusers' sessions, but also terminates those of the health-monitors, which would all
+     * reconnect while clients are waiting.
      */
     private void clientsGone(ControlSession control, Deadline deadline)
             throws NodeException, GivenUp {
@@ -187,10 +206,11 @@ public final class Standstill implements AutoCloseable {
     }
 
     /**
-     * Terminates the walsenders of standbys that cannot be revoked, because their replay is delayed
-     * or paused: they would receive what this server writes past the fork. Such a standby may still
-     * stream under the name that it had before the adoption, so all standbys are meant except the
-     * other declared nodes. If this fails, {@code node prepare} sets that WAL aside later.
+     * Terminates the walsenders of standbys that cannot be revoked because their replay is delayed
+     * or paused. They would otherwise receive WAL that this server writes past the fork. Such a
+     * standby may still stream under the name that it had before the adoption, so the walsenders of
+     * all standbys except the other declared nodes are terminated. If this fails, {@code node
+     * prepare} sets that WAL aside later.
      */
     void endStreams(Set<String> held, Deadline deadline) {
         if (held.isEmpty()) {
@@ -220,7 +240,10 @@ public final class Standstill implements AutoCloseable {
         }
     }
 
-    /** A commit of our own, which waits for nobody, flushes all that came before it. */
+    /**
+     * Flushes all earlier WAL by making a commit that waits for no standby, and returns the flush
+     * position.
+     */
     private static Lsn flush(ControlSession control, Epoch sealed) throws NodeException {
         List<Rows> written =
                 control.execute(
@@ -232,7 +255,9 @@ public final class Standstill implements AutoCloseable {
         return Lsn.parse(String.valueOf(written.getLast().single()));
     }
 
-    /** Commits one more row on a primary that is at a standstill; it waits for nobody. */
+    /**
+     * Commits one more row on a primary that is at a standstill, without waiting for any standby.
+     */
     void lastCommit(String insert) throws NodeException {
         opening.join()
                 .execute(
@@ -246,7 +271,10 @@ public final class Standstill implements AutoCloseable {
         return deadline.poll().until(() -> control.execute(look).isTrue());
     }
 
-    /** Every client but pgbaton itself: monitors look, and write nothing but their heartbeat. */
+    /**
+     * Returns the FROM and WHERE clauses that select all client sessions except pgbaton's own. The
+     * health-monitors write nothing but their heartbeat.
+     */
     private String clients() {
         return ClientTransactions.clients(ClientTransactions.ownRoles(access.spec()));
     }
@@ -255,7 +283,7 @@ public final class Standstill implements AutoCloseable {
         return StandbyNames.fenced(access.promise().epoch()).value();
     }
 
-    /** Disconnects; whatever was reached stays. */
+    /** Closes the session, without undoing any change on the primary. */
     @Override
     public void close() {
         opening.close();

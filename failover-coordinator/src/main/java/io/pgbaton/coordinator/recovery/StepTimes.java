@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the steps of a run, each from the end of the one before, and writes them into the
+ * Measures the steps of a recovery, each from the end of the previous one, and adds them to the
  * journal.
  */
 public final class StepTimes {
@@ -23,7 +23,7 @@ public final class StepTimes {
         this.clock = clock;
     }
 
-    /** A step ended now. */
+    /** Records that a step has just ended. */
     public void ended(String step, @Nullable String detail) {
         long now = System.nanoTime();
         double took = (now - last) / 1e6;
@@ -33,7 +33,7 @@ public final class StepTimes {
         millis.merge(step, Math.round(took), Long::sum);
     }
 
-    /** The journal with the steps that ended since it was last written. */
+    /** Returns a copy of the journal with the steps that have ended since the previous call. */
     public Journal into(Journal journal) {
         Journal all = journal;
         for (Journal.Step step : pending) {
@@ -43,7 +43,7 @@ public final class StepTimes {
         return all;
     }
 
-    /** Whole milliseconds of each step of this run. */
+    /** Returns the duration of each step of this run, in whole milliseconds. */
     public Map<String, Long> millis() {
         return millis;
     }

@@ -13,9 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Whether nodes can store a setting: what a switchover does on each of them, and what it could not
- * take back on a disk that is full. Each is given the promise of the sealed epoch anew, in a locked
- * session (I11): it binds the node to nothing that it is not bound to already.
+ * Checks that nodes can store a setting. A switchover writes settings on every node, and could not
+ * roll them back on a full disk. The check rewrites the sealed epoch's promise in a locked session
+ * (I11), which binds the node to nothing new.
  */
 public final class StorageCheck {
 
@@ -23,15 +23,20 @@ public final class StorageCheck {
     private final List<String> nodes;
 
     /**
-     * @param promise the sealed epoch's, with the decider's token
-     * @param nodes whom to try
+     * Creates the check.
+     *
+     * @param promise the promise of the sealed epoch, with the decider's token
+     * @param nodes the nodes to check
      */
     public StorageCheck(RecoveryContext context, Promise promise, Collection<String> nodes) {
         this.access = context.access(promise);
         this.nodes = List.copyOf(nodes);
     }
 
-    /** The report with one check more. Takes a few steps' time at most. */
+    /**
+     * Runs the check, and returns the pre-flight report with its result added. Takes at most a few
+     * statement timeouts.
+     */
     public SwitchoverReport checked(SwitchoverReport report) {
         Map<String, String> against = objections();
         List<Check> checks = new ArrayList<>(report.checks());
@@ -45,7 +50,7 @@ public final class StorageCheck {
         return new SwitchoverReport(report.from(), report.to(), checks);
     }
 
-    /** Node to why it could not. */
+    /** Returns the error for each node that could not store the setting. */
     SortedMap<String, String> objections() {
         Map<String, AsyncStep<Boolean>> tries = new TreeMap<>();
         nodes.forEach(node -> tries.put(node, AsyncStep.start("room-" + node, () -> stores(node))));
@@ -61,7 +66,10 @@ public final class StorageCheck {
         return against;
     }
 
-    /** The promise is written though the node may have it: the file is what is tried. */
+    /**
+     * Writes the promise even if the node already has it, because the purpose is to test writing
+     * the file.
+     */
     private boolean stores(String node) throws NodeException {
         try (ControlSession control = access.control(node)) {
             control.set(Promise.SETTING, control.mine().toString());

@@ -24,26 +24,29 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A planned switchover (docs/failover.md, "Switchover"; docs/decisions/0023, 0025).
+ * One run of a planned switchover (docs/failover.md, "Switchover"; docs/decisions/0023, 0025).
  *
  * <ol>
- *   <li>calm: the transactions that run now end, while all goes on;
- *   <li>own: journal {epoch e+1, SWITCHOVER, PREPARING}, in one transaction with the request;
- *   <li>all that is to be taken from the nodes is written into their files, and not loaded;
- *   <li>journal REVOKING: the pools pause; each says so once no transaction runs in it;
- *       transactions of clients that are connected directly end;
- *   <li>the old primary is brought to a standstill ({@link Standstill}) [V8], and the candidate has
- *       flushed all that it has;
- *   <li>revoke every standby, drain, read the positions, as in a recovery;
- *   <li>the candidate, or nobody ({@link SwitchoverChoice}) [H6]; journal PROMOTING: the point of
- *       no return;
- *   <li>arm, promote, repoint, seal, as in a recovery; the pools follow the sealed topology.
+ *   <li>Calm: wait for the running transactions to end, while clients keep working.
+ *   <li>Own the epoch: write the journal {epoch e+1, SWITCHOVER, PREPARING} in one transaction with
+ *       the request.
+ *   <li>Write the settings that fence the primary and revoke the standbys, without reloading.
+ *   <li>Journal REVOKING, which pauses the pools. Each pool reports when no transaction runs in it.
+ *       Wait for the transactions of directly connected clients to end.
+ *   <li>Stop all writes on the old primary ({@link Standstill}) [V8], and wait until the candidate
+ *       has flushed all of its WAL.
+ *   <li>Revoke and drain every standby, and read their positions, as in a recovery.
+ *   <li>Choose the requested candidate or none ({@link SwitchoverChoice}) [H6]. Journal PROMOTING,
+ *       which is the point of no return.
+ *   <li>Arm, promote, repoint and seal, as in a recovery. The pools are rerouted by the sealed
+ *       topology.
  * </ol>
  *
- * <p>What cannot be calm in time does not begin. From the pause to PROMOTING there is one deadline
- * more. What fails before PROMOTING is rolled back by re-adoption. A successor that finds PREPARING
- * or REVOKING does the same; from PROMOTING on it goes on (I10). Where the old primary is gone,
- * what was begun goes on as a recovery: a fenced primary is never left alone (I14).
+ * <p>If the transactions of step 1 do not end in time, the switchover does not begin. A second
+ * deadline applies from the pause until PROMOTING. A failure before PROMOTING is rolled back by
+ * re-adopting the old primary. A successor of the decider likewise rolls back from PREPARING or
+ * REVOKING, and continues from PROMOTING on (I10). If the old primary is lost, the switchover
+ * continues as a recovery, so that the cluster is never left with a fenced primary (I14).
  */
 public final class Switchover {
 
@@ -54,7 +57,7 @@ public final class Switchover {
     private final PoolPauses pauses;
     private final StepTimes times;
 
-    /** One run, in the hands of the thread that calls it. */
+    /** Creates one run of a switchover, which executes on the calling thread. */
     public Switchover(RecoveryContext context, JournalBook book, PoolPauses pauses) {
         this.context = context;
         this.book = book;
@@ -63,16 +66,16 @@ public final class Switchover {
     }
 
     /**
-     * All of it.
+     * Runs the whole switchover, with the default handling of running transactions.
      *
-     * @param preflight without objections
-     * @throws GivenUp why it cannot begin: nothing was touched, and nobody had to wait
+     * @param preflight a pre-flight report in which all checks passed
+     * @throws GivenUp if the switchover cannot begin; nothing was changed, and no client was paused
      */
     public Outcome begin(SwitchoverRequest request, SwitchoverReport preflight) throws GivenUp {
         return begin(request, preflight, Drain.usual(context));
     }
 
-    /** The same, with another treatment of running transactions. */
+    /** Runs the whole switchover, and handles running transactions as {@code drain} specifies. */
     public Outcome begin(SwitchoverRequest request, SwitchoverReport preflight, Drain drain)
             throws GivenUp {
         String to = Objects.requireNonNull(preflight.to(), "a candidate");
@@ -107,7 +110,10 @@ public final class Switchover {
         }
     }
 
-    /** A long transaction is found out before anybody has to wait for it. */
+    /**
+     * Waits for the running transactions, so that a long one is detected before any client is
+     * paused.
+     */
     private void awaitCalm(Standstill standstill, Drain drain) throws GivenUp {
         try {
             drain.calm(standstill);
@@ -117,7 +123,7 @@ public final class Switchover {
         times.ended("calm", null);
     }
 
-    /** Goes on with a switchover's open journal, a predecessor's or our own. */
+    /** Continues the open journal of a switchover, which this decider or a predecessor began. */
     public Outcome resume(Journal open) {
         boolean foreign = open.token() != book.token();
         Journal journal = book.takeOver(open);
@@ -125,13 +131,14 @@ public final class Switchover {
             context.tellStarted(journal, true);
         }
         if (context.spec().isFar(journal.oldPrimary())) {
-            // The writes come from the other site: there is nobody here to give them back to.
+            // // The old primary is at the other site, so this site cannot roll back to it.
             return new Recovery(context, book).resume(journal);
         }
         return switch (journal.phase()) {
             case PREPARING, REVOKING -> {
                 Outcome back = rollBack(journal, journal.givenUpFor().orElse(LOST));
-                // Once the role is on its way back, its phase says how to go on, not this one.
+                // // Continue as a recovery only if the journal is still in REVOKING. Once the
+                // re-adoption has begun, its phase determines how to continue.
                 Optional<Journal> untouched =
                         book.open()
                                 .filter(now -> now.phase() == RecoveryPhase.REVOKING)
@@ -145,8 +152,9 @@ public final class Switchover {
     }
 
     /**
-     * Whether it may go on without the old primary: not where that acknowledges alone, as it may
-     * serve on, unseen, with what nobody else has. A person may order it.
+     * Returns whether the switchover may continue as a recovery without the old primary. With n = 0
+     * that requires an operator's forced failover, because an unreachable old primary may still be
+     * acknowledging commits that no other node has.
      */
     private boolean mayGoOnWithoutOldPrimary(Journal open) {
         return open.ordered() || topology().rules().stream().allMatch(DurabilityRule::synchronous);
@@ -168,7 +176,8 @@ public final class Switchover {
                     standstill.reach(topology().epoch(), to, held(revocation, false), deadline);
             times.ended("standstill", "at " + flushed);
             chosen = choose(journal, to, flushed, revocation, deadline);
-            // Until now a rollback might have needed their acknowledgement.
+            // // Promotable held standbys are disconnected only now, because until here a rollback
+            // might have needed their acknowledgements.
             standstill.endStreams(held(revocation, true), deadline);
         } catch (GivenUp | NodeException | PromiseForbids e) {
             return takeBack(journal, e, standstill, revocation);
@@ -177,7 +186,8 @@ public final class Switchover {
     }
 
     /**
-     * The paused or delayed standbys that were not revoked, either the promotable or the others.
+     * Returns the paused or delayed standbys that were not revoked: either the promotable ones or
+     * the others.
      */
     private Set<String> held(ParallelRevocation revocation, boolean promotable) {
         return revocation.pausedOrDelayed().stream()
@@ -231,8 +241,8 @@ public final class Switchover {
     }
 
     /**
-     * The old primary takes the writes back, in the journal's epoch. Why stands in the journal
-     * first: whoever ends this can tell.
+     * Rolls the switchover back by re-adopting the old primary in the journal's epoch. The reason
+     * is journaled first, so that whichever decider completes the rollback can report it.
      */
     private Outcome rollBack(Journal journal, String why) {
         requireStill(journal);
@@ -253,7 +263,10 @@ public final class Switchover {
         return outcome instanceof Outcome.Sealed ? new Outcome.GivenUp(why) : outcome;
     }
 
-    /** Past the point of no return nothing is taken back, whatever went wrong. */
+    /**
+     * Throws if the journal has moved to another phase. This prevents a rollback after the point of
+     * no return, whatever has failed.
+     */
     private void requireStill(Journal journal) {
         RecoveryPhase stands = book.open().map(Journal::phase).orElse(RecoveryPhase.DONE);
         if (stands != journal.phase()) {

@@ -4,17 +4,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The time bounds of I1; checked against each other at start.
+ * The timeouts of a recovery and of the decider's lease (I1). They are checked against each other
+ * at startup.
  *
- * @param ttl of the decider's lease, whole seconds
- * @param margin what must be left of the lease when a step ends
- * @param step the time-out of one statement
- * @param drain how long a revoked standby may take to replay what it received
- * @param promote how long a promotion may take to be seen
- * @param acknowledge how long a marker's acknowledgement is waited for before the next look
- * @param switchover how long a planned switchover may take until its candidate is chosen; past it
- *     the old primary takes the writes back
- * @param settle how long stragglers are waited for once enough standbys are revoked; may be zero
+ * @param ttl the duration of the decider's lease, in whole seconds
+ * @param margin how much of the lease must remain when a step ends
+ * @param step the timeout of one statement
+ * @param drain how long a revoked standby may take to replay the WAL that it received
+ * @param promote how long to wait for a promotion to become visible
+ * @param acknowledge how long one attempt waits for a marker to be acknowledged
+ * @param switchover how long a planned switchover may take until its candidate is chosen; after
+ *     that it is rolled back
+ * @param settle how long to wait for the remaining standbys once enough are revoked; may be zero
  */
 public record Timing(
         Duration ttl,
@@ -26,10 +27,12 @@ public record Timing(
         Duration switchover,
         Duration settle) {
 
-    /** How long a revocation waits for stragglers, unless told. */
+    /**
+     * The default time that a revocation waits for the remaining standbys once enough are revoked.
+     */
     private static final Duration SETTLE = Duration.ofMillis(40);
 
-    /** As docs/failover.md has them. */
+    /** The default timeouts, as specified in docs/failover.md. */
     public static final Timing DEFAULT =
             new Timing(
                     Duration.ofSeconds(3),
@@ -40,7 +43,7 @@ public record Timing(
                     Duration.ofSeconds(2),
                     Duration.ofSeconds(2));
 
-    /** With the usual settling time. */
+    /** Creates timeouts with the default value for {@code settle}. */
     public Timing(
             Duration ttl,
             Duration margin,

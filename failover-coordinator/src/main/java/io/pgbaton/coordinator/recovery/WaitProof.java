@@ -8,15 +8,16 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Proves that commits wait, where the names were empty before [T1]: backends wait only if a flag in
- * shared memory says that names are defined, and only the checkpointer raises that flag, when it
- * comes to it. With names that nobody satisfies a commit of our own is seen waiting; from then on
- * the flag stands as long as the names are not empty. Clients' commits wait meanwhile, some
- * milliseconds where the checkpointer is at leisure.
+ * Verifies that commits wait for standbys after {@code synchronous_standby_names} was empty [T1].
+ * Backends wait only if a flag in shared memory says that the setting is nonempty, and only the
+ * checkpointer sets that flag, possibly after a delay. This class therefore sets a value that no
+ * standby matches, and watches for a commit of its own to wait. From then on, the flag stays set as
+ * long as the setting is nonempty. Clients' commits wait during the test, for a few milliseconds if
+ * the checkpointer is idle.
  */
 public final class WaitProof {
 
-    /** A record and a commit, without a row: anybody may write it. */
+    /** A commit that writes a WAL record but no row, and needs no privileges. */
     private static final String COMMIT =
             "set synchronous_commit = on; select pg_logical_emit_message(true, 'pgbaton', '')";
 
@@ -26,21 +27,25 @@ public final class WaitProof {
         this.access = access;
     }
 
-    /** Whether the names are empty now. */
+    /** Returns whether {@code synchronous_standby_names} is currently empty. */
     public static boolean needed(ControlSession primary) throws NodeException {
         return primary.execute("select current_setting('synchronous_standby_names') = ''").isTrue();
     }
 
-    /** The names are empty again, as they were: nobody is to wait for nothing. */
+    /**
+     * Resets {@code synchronous_standby_names} to empty after a failed test, so that commits do not
+     * wait for a standby that does not exist.
+     */
     public static void giveUp(ControlSession primary) throws NodeException {
         primary.set("synchronous_standby_names", StandbyNames.EMPTY.value());
         primary.reload();
     }
 
     /**
-     * Sets names that nobody satisfies, and tries it; they are left so, for the caller to replace.
+     * Sets a {@code synchronous_standby_names} that no standby matches, and tests whether a commit
+     * waits. The caller must replace that value afterwards.
      *
-     * @return false where no commit was seen waiting in time
+     * @return false if no commit was seen waiting before the timeout
      */
     public boolean holds(ControlSession primary) throws NodeException {
         primary.raisePromise();
@@ -51,7 +56,10 @@ public final class WaitProof {
                 && poll.until(() -> waits(primary));
     }
 
-    /** Whether one commit is seen waiting; false as soon as it has returned instead. */
+    /**
+     * Starts one commit, and returns whether it is seen waiting for a standby. Returns false as
+     * soon as the commit completes instead.
+     */
     private boolean waits(ControlSession primary) throws NodeException {
         Session probe = access.look(primary.address().node());
         AtomicBoolean returned = new AtomicBoolean();
@@ -64,7 +72,8 @@ public final class WaitProof {
                                 try {
                                     probe.query(COMMIT, bound);
                                 } catch (NodeException e) {
-                                    // Aborted below, once it was seen waiting.
+                                    // // Expected: the session is aborted below, once the commit
+                                    // has been seen waiting.
                                 } finally {
                                     returned.set(true);
                                 }

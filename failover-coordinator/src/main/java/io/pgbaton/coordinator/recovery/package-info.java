@@ -1,6 +1,6 @@
 /**
- * Recovery step by step (docs/failover.md): what is done to which node, in which order, under which
- * proof.
+ * The steps of a failover or switchover (docs/failover.md): the changes made on each node, their
+ * order, and the proofs that they require.
  */
 @NullMarked
 package io.pgbaton.coordinator.recovery;

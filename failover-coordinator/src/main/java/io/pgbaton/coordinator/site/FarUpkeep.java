@@ -30,9 +30,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the site that serves does for the other one, all of it beside the decider's thread: it tells
- * the sealed topology, keeps WAL, fences what takes writes there, and sends standbys to the primary
- * (I13).
+ * Routine maintenance that the active site performs for the standby site, all of it outside the
+ * decider's thread. Publishes the sealed topology, retains WAL, fences remote nodes that accept
+ * writes, and repoints remote standbys to the primary (I13).
  */
 final class FarUpkeep {
     private static final Logger LOG = Logger.getLogger(FarUpkeep.class);
@@ -46,14 +46,17 @@ final class FarUpkeep {
 
     private final Map<String, String> logged = new ConcurrentHashMap<>();
 
-    /** A node that cannot follow the primary of an epoch with the data it has, which end there. */
+    /**
+     * A remote node that cannot follow an epoch's primary with its current data, with the repair
+     * that it needs and its replay position at the time.
+     */
     private record Astray(Epoch epoch, Rejoin.How cure, Lsn at) {}
 
     FarUpkeep(SiteContext site) {
         this.site = site;
     }
 
-    /** While no journal is open. */
+    /** Runs one round of maintenance. Called while no journal is open. */
     void round(Topology topology, SiteSight sight) {
         astray.entrySet()
                 .removeIf(
@@ -92,8 +95,8 @@ final class FarUpkeep {
                         .map(Map.Entry::getKey)
                         .toList();
         if (!apart.isEmpty()) {
-            // One after the other: each needs the primary's lock for a moment, and nobody's is
-            // taken away.
+            // // Repoint one standby at a time: each needs the primary's lock briefly, and never
+            // takes it from another session.
             site.later(
                     "send",
                     SEND_AGAIN,
@@ -127,7 +130,10 @@ final class FarUpkeep {
                                         }));
     }
 
-    /** From where on any far node may still ask for WAL; zero unless all of them follow. */
+    /**
+     * Returns the oldest LSN that a remote node may still request, or zero unless all remote nodes
+     * follow the primary.
+     */
     private Lsn needed(Topology topology, SiteSight sight) {
         return site.spec().farNodes().stream()
                 .map(
@@ -140,7 +146,10 @@ final class FarUpkeep {
                 .orElse(Lsn.ZERO);
     }
 
-    /** Whether it has nothing to tell, or nobody to tell it on. */
+    /**
+     * Starts writing the note that describes this site's topology on the primary, if the note is
+     * outdated. Returns true if no write is needed, or if the primary does not respond.
+     */
     private boolean tell(Topology topology, SiteSight sight, NodeAccess access) {
         Map<String, Rejoin.How> cures = new TreeMap<>();
         astray.forEach((node, found) -> cures.put(node, found.cure()));
@@ -175,8 +184,9 @@ final class FarUpkeep {
     }
 
     /**
-     * The first switch of timeline after the other site's newest marker: the promotion that took
-     * the writes from it, or an earlier one.
+     * Returns the fork at which this site's WAL diverged from the other site's, or null if there is
+     * none. This is the first timeline switch after the other site's newest marker: the promotion
+     * that made this site active, or an earlier one.
      */
     private @Nullable Fork left(Session primary, Topology topology, NodeAccess access)
             throws NodeException {
@@ -224,7 +234,10 @@ final class FarUpkeep {
         }
     }
 
-    /** Not knowing replaces nobody's data. */
+    /**
+     * Returns whether a remote standby needs WAL that the primary no longer has. Returns false if
+     * the check fails, so that no node is re-cloned without proof.
+     */
     private boolean starves(String node, String primary) {
         try (Session standby = site.looks().open(node);
                 Session source = site.looks().open(primary)) {

@@ -28,9 +28,9 @@ import java.util.function.Function;
 import org.jboss.logging.Logger;
 
 /**
- * A site that does not serve: it keeps a copy of what the other one has sealed, by which its pools
- * lead there and its nodes start; fences and restarts its own nodes; and looks whether they are fit
- * to take over.
+ * The work of a site that is not active. Copies the active site's sealed topology to the local
+ * etcd, which the local pools use for routing and the local nodes for starting. Also fences and
+ * restarts the local nodes, and checks whether they are ready to take over.
  */
 final class Following {
     private static final Logger LOG = Logger.getLogger(Following.class);
@@ -54,17 +54,24 @@ final class Following {
         return new FollowerWatch(site.decider(), site.recovery(), TellingPace.of(System::nanoTime));
     }
 
-    /** This site follows from now on: alerts that stand are taken over. */
+    /**
+     * Resets the monitoring of pgbaton's components when this site becomes the standby site. Alerts
+     * that are already firing are taken over.
+     */
     void begins() {
         parts = watch(site);
     }
 
-    /** What is wrong with pgbaton's own parts at this site. */
+    /** Returns the problems found with pgbaton's own components at this site. */
     List<Finding> found(Topology followed) {
         return parts.found(followed);
     }
 
-    /** This site has served, or has no topology, and the other one has begun a later epoch. */
+    /**
+     * Stops writes at this site, and makes it the standby site once the other site's topology can
+     * be read. Called when the other site has begun a later epoch, and this site was active or has
+     * no topology.
+     */
     void replaced(SiteRole standing) {
         SiteBook book = site.book().site();
         book.record(record -> record.replaced(standing.theirs()));
@@ -81,8 +88,8 @@ final class Following {
                         note -> {
                             site.book().load();
                             SiteRecord record = book.record().orElse(SiteRecord.NONE);
-                            // Its store may be empty, and its nodes down: then only the other site
-                            // knows that it has served.
+                            // // This site's etcd may be empty and its nodes down. Then only the
+                            // other site's note shows that this site was once active.
                             if (note.left() != null || !standing.ours().equals(Epoch.NONE)) {
                                 record =
                                         record.leaving(
@@ -100,8 +107,8 @@ final class Following {
     }
 
     /**
-     * Where the other site's line has nothing of this one's, no timeline here is known to be
-     * shared.
+     * Returns where the other site's WAL diverged from this site's. If the other site reports no
+     * such fork, timeline 0 is recorded, because no local timeline is known to be shared.
      */
     private static SiteRecord.Left left(SiteRole standing, SiteNote.Serving note) {
         Journal open = standing.open();
@@ -111,7 +118,7 @@ final class Following {
                 open == null || !open.gives());
     }
 
-    /** The other site serves. */
+    /** Runs one round of the standby site's work, while the other site is active. */
     void round(Topology followed, SiteSight sight) {
         Optional<SiteNote.Serving> note =
                 sight.theirs()
@@ -134,8 +141,8 @@ final class Following {
                 .ifPresent(
                         astray -> {
                             book.record(record -> record.withAstray(astray));
-                            // A restarted node needs the far primary, and cannot take over
-                            // meanwhile.
+                            // // Restart nodes only while the remote primary responds: a restarted
+                            // node needs it, and cannot take over in the meantime.
                             if (sight.of(topology.primary()).isPresent()) {
                                 astray.forEach(
                                         (node, cure) ->
@@ -161,7 +168,8 @@ final class Following {
             parts.look(topology);
         }
         if (readiness.due()) {
-            // Nothing is promised by a rehearsal, and the far decider's token is not known here.
+            // // The remote decider's token is unknown here. Using the highest token is safe,
+            // because a rehearsal raises no promise.
             site.later(
                     "fitness",
                     Duration.ZERO,
@@ -172,7 +180,10 @@ final class Following {
         }
     }
 
-    /** A node is fenced in the name of its own promise: this site has no epoch to offer it. */
+    /**
+     * Fences the local nodes that accept writes, and restarts those that are already fenced. Each
+     * is fenced under its own current promise, because this site has no epoch of its own to use.
+     */
     private void stopWrites(SiteSight sight) {
         sight.home()
                 .forEach(

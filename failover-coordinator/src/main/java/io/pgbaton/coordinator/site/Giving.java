@@ -23,20 +23,29 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jboss.logging.Logger;
 
-/** The site that serves answers the other one's request for the writes, and hands them over. */
+/**
+ * The active site's part of a planned site switchover: answers the standby site's request, and
+ * hands over the active role.
+ */
 final class Giving {
     private static final Logger LOG = Logger.getLogger(Giving.class);
 
-    /** The other site's pools pause within this time of an answer, or it was given up there. */
+    /**
+     * How long an approval of a request stays valid. If the other site's pools have not paused by
+     * then, that site has aborted the switchover.
+     */
     private static final Duration ANSWER_HOLDS = Duration.ofSeconds(15);
 
-    /** The answer waits no longer for the checkpoint, which goes on. */
+    /**
+     * How long the answer to a request waits for the checkpoint. After that, the checkpoint
+     * continues in the background.
+     */
     private static final Duration CHECKPOINT = Duration.ofSeconds(8);
 
-    /** For the baton to reach the other site. */
+    /** How long to wait for the baton to reach the other site. */
     private static final Duration ARRIVAL = Duration.ofMillis(1500);
 
-    /** For the other site to take a baton that it has. */
+    /** How long to wait for the other site to take a baton that has arrived. */
     private static final Duration CLAIM = Duration.ofSeconds(8);
 
     private static final Duration LOOK = Duration.ofMillis(500);
@@ -45,10 +54,12 @@ final class Giving {
     private final OwnRestarts restarts;
     private final Since since = new Since(System::nanoTime);
 
-    /** The request that was answered last in this term. */
+    /** The ID of the last request that was answered in this term of the decider. */
     private String answered = "";
 
-    /** Whether that may be begun, once. */
+    /**
+     * Whether the last answered request was approved, and its handover has not yet been started.
+     */
     private boolean agreed;
 
     Giving(SiteContext site, OwnRestarts restarts) {
@@ -56,7 +67,10 @@ final class Giving {
         this.restarts = restarts;
     }
 
-    /** While no journal is open: answers what is asked, and begins what was agreed. */
+    /**
+     * Answers a new request from the other site, or starts the handover for an approved one. Called
+     * while no journal is open.
+     */
     void round(Topology topology, SiteSight sight) {
         Optional<NodeLook> primary = sight.of(topology.primary());
         SiteNote.Request request =
@@ -91,7 +105,10 @@ final class Giving {
                 .giving(request, judgement, site.recovery().restart().missing());
     }
 
-    /** A checkpoint before leaves the primary little to write when it stops, while clients wait. */
+    /**
+     * Writes the answer to a request, optionally after a checkpoint. The checkpoint shortens the
+     * primary's shutdown, during which clients wait.
+     */
     private void answer(
             Topology topology,
             SiteNote.Request request,
@@ -152,10 +169,11 @@ final class Giving {
     }
 
     /**
-     * While the baton may be on its way: stops the old primary once it has arrived, and keeps the
-     * writes where nobody takes them.
+     * Continues a handover whose baton may have been committed. Stops the old primary once the
+     * baton has reached the other site, and tries to keep this site active if the baton is not
+     * taken in time.
      *
-     * @return the far nodes that keep both sites waiting, and why
+     * @return the remote nodes that prevent either site from becoming active, with the reasons
      */
     Map<String, String> gives(Journal open) {
         Duration lasts = since.lasts(Journal.GIVING, open.epoch());

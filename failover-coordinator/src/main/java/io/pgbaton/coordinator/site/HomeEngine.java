@@ -3,8 +3,14 @@ package io.pgbaton.coordinator.site;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.context.Engine;
 
-/** What leads the nodes of one site while that serves; it knows nothing of the other. */
+/**
+ * The engine that manages one site's nodes while that site is active. It is unaware of the other
+ * site.
+ */
 public interface HomeEngine extends Engine {
-    /** Nothing can begin: whoever asks for a switchover or a failover is told why. */
+    /**
+     * Refuses pending switchover and failover requests with the given reason, because neither can
+     * start at this site now.
+     */
     void refuse(Topology topology, String why);
 }

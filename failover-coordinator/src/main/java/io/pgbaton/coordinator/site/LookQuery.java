@@ -15,7 +15,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
-/** Asks one node for a {@link NodeLook}, again and again in one session; it changes nothing. */
+/**
+ * Reads the state of one node as a {@link NodeLook}, repeatedly over one session. Changes nothing
+ * on the node.
+ */
 final class LookQuery {
     private static final String ONCE =
             """

@@ -26,20 +26,20 @@ import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
- * Looks at the nodes of both sites, each on a thread of its own: the decider's thread waits for
- * none of them unless it asks to. Thread-safe.
+ * Polls the nodes of both sites, each on its own thread. The decider's thread waits for a poll only
+ * when it chooses to. Thread-safe.
  */
 final class NodeLooks implements AutoCloseable {
-    /** For a connection or a statement that may go to the other site. */
+    /** The timeout for a connection or statement that may cross the link to the other site. */
     static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private static final Logger LOG = Logger.getLogger(NodeLooks.class);
     private static final Duration CALM = Duration.ofMillis(250);
 
-    /** While clients wait. */
+    /** The poll interval while clients are paused. */
     private static final Duration HURRIED = Duration.ofMillis(20);
 
-    /** An answer counts for so long, unless the node is known to be gone. */
+    /** How long a node's last response remains valid, unless the node is known to be down. */
     static final Duration COUNTS = Duration.ofSeconds(3);
 
     private final ClusterSpec spec;
@@ -56,7 +56,10 @@ final class NodeLooks implements AutoCloseable {
     private record Answer(NodeLook look, long nanos) {}
 
     /**
-     * @param news told when a node has answered for the first time, or has other notes
+     * Starts polling all nodes.
+     *
+     * @param news called when a node responds for the first time, or when its site notes have
+     *     changed
      */
     NodeLooks(ClusterSpec spec, NodeDialer dialer, Runnable news) {
         this.spec = spec;
@@ -70,7 +73,7 @@ final class NodeLooks implements AutoCloseable {
         threads.forEach(Thread::start);
     }
 
-    /** A session that takes no lock, with the control role. */
+    /** Opens a session as the control role, without taking the control lock. */
     Session open(String node) throws NodeException {
         return dialer.connect(
                 spec.nodeOrThrow(node).address(),
@@ -78,7 +81,7 @@ final class NodeLooks implements AutoCloseable {
                 PATIENCE);
     }
 
-    /** Writes a note on a primary, in a session of its own. */
+    /** Writes a site note on a primary, in a new session. */
     void write(String primary, SiteNote note) throws NodeException {
         try (Session session = open(primary)) {
             Notes.write(session, note, PATIENCE);
@@ -86,7 +89,8 @@ final class NodeLooks implements AutoCloseable {
     }
 
     /**
-     * All that is known now. A far node of another database system has a wrong address, and no say.
+     * Returns the latest known state of all nodes. A remote node with a different system identifier
+     * is ignored, because its address must be wrong.
      */
     synchronized SiteSight now() {
         long now = System.nanoTime();
@@ -110,7 +114,7 @@ final class NodeLooks implements AutoCloseable {
         return new SiteSight(spec, looks, refusing, unasked, promised);
     }
 
-    /** Looks as often as it is of use, for some seconds. */
+    /** Switches to the short poll interval for the next few seconds. */
     void hurry() {
         boolean calm = System.nanoTime() - hurriedUntil > 0;
         hurriedUntil = System.nanoTime() + COUNTS.toNanos();
@@ -119,7 +123,10 @@ final class NodeLooks implements AutoCloseable {
         }
     }
 
-    /** Hurries, and returns what is known once it is so, or after this time. */
+    /**
+     * Polls at the short interval until the condition holds or the timeout expires, and returns the
+     * state of the nodes at that time.
+     */
     synchronized SiteSight await(Predicate<SiteSight> so, Duration bound) {
         long deadline = System.nanoTime() + bound.toNanos();
         while (true) {

@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.Map;
 import org.jboss.logging.Logger;
 
-/** How {@link SiteNote}s stand in the database. */
+/** Reads and writes {@link SiteNote}s in the table {@code pgbaton.site_note}. */
 final class Notes {
     static final String ALL = "select kind, note from pgbaton.site_note";
 
-    /** The control role owns the schema, so that a second site needs no further grant. */
+    /**
+     * Creates the tables for two sites. The control role owns the schema, so adding a second site
+     * needs no further grant.
+     */
     static final String TABLES =
             """
             set synchronous_commit = local; set client_min_messages = warning;
@@ -37,7 +40,7 @@ final class Notes {
 
     private Notes() {}
 
-    /** Of an answer to {@link #ALL}; what this version cannot read is passed over. */
+    /** Parses the result of {@link #ALL}, skipping notes that this version cannot read. */
     static List<SiteNote> read(Rows rows) {
         List<SiteNote> notes = new ArrayList<>();
         for (int row = 0; row < rows.size(); row++) {
@@ -54,7 +57,8 @@ final class Notes {
     }
 
     /**
-     * Writes one on a primary, in a commit that waits for no standby. One that is fenced refuses.
+     * Writes a note on a primary, in a commit that waits for no standby. Fails if the primary is
+     * fenced.
      */
     static void write(Session primary, SiteNote note, Duration patience) throws NodeException {
         String kind =
@@ -69,7 +73,10 @@ final class Notes {
                 patience);
     }
 
-    /** Whether two values stand the same in the database: times are rounded there. */
+    /**
+     * Returns whether two values are equal in the JSON form stored in the database, in which times
+     * are rounded.
+     */
     static boolean same(Object one, Object other) {
         return Json.write(one).equals(Json.write(other));
     }

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**
- * Restarts nodes of a site that does not serve, so that {@code pgbaton node prepare} makes them
- * standbys of the far primary. Where that fails, an alert tells a person.
+ * Restarts nodes of a site that is not active, so that {@code pgbaton node prepare} turns them into
+ * standbys of the remote primary. Raises an alert if that fails.
  */
 final class OwnRestarts {
     static final String ALERT = "restart-needed";
@@ -29,14 +29,15 @@ final class OwnRestarts {
         this.site = site;
     }
 
-    /** It runs as a primary, and cannot acknowledge. */
+    /** Restarts a fenced node, which still runs as a primary but cannot acknowledge commits. */
     void fenced(String node) {
         later(node, "was a primary, and still runs", "", Optional.empty());
     }
 
-    /** It is a standby that cannot follow with the data it has. */
+    /** Restarts a standby that cannot follow the remote primary with its current data. */
     void astray(String node, Rejoin.How cure) {
-        // Only its host knows whether a rewind can help: one restart tells.
+        // // Only the node's host can determine whether a rewind helps. If one restart has not
+        // fixed the node, it needs a re-clone.
         boolean copied = cure == Rejoin.How.RECLONED || (since.isDue(node) && !tried.add(node));
         boolean asks = copied && site.spec().rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC;
         later(
@@ -49,7 +50,8 @@ final class OwnRestarts {
     }
 
     /**
-     * It is on the line that is served: what comes next has nothing to do with an earlier restart.
+     * Resolves a node's alert and forgets its earlier restarts, because it is now the current
+     * primary or follows it. A later problem is unrelated to those restarts.
      */
     void returned(String node) {
         since.postpone(node, Duration.ZERO);

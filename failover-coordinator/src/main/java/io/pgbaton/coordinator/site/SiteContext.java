@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jboss.logging.Logger;
 
-/** What the parts of a {@link SiteEngine} work with. */
+/** The dependencies shared by the parts of a {@link SiteEngine}. */
 record SiteContext(
         DeciderContext decider,
         RecoveryContext recovery,
@@ -36,7 +36,10 @@ record SiteContext(
         return recovery.clock().instant();
     }
 
-    /** What decides this site's role by this sight, and by the store as it was last read. */
+    /**
+     * Returns the inputs that determine this site's role: the given state of the nodes, and the
+     * etcd keys as last read.
+     */
     SiteRole standing(SiteSight sight) {
         return new SiteRole(
                 sight,
@@ -58,13 +61,16 @@ record SiteContext(
         return new PoolPauses(decider.store(), decider.cluster());
     }
 
-    /** Work on nodes that may fail: it is done again. */
+    /** Work on nodes that may fail, and is then retried in a later round. */
     @FunctionalInterface
     interface NodeWork {
         void run() throws NodeException;
     }
 
-    /** Does it beside the decider's thread, unless it runs already or did within this time. */
+    /**
+     * Runs the work outside the decider's thread, unless work with the same name is running or
+     * ended less than {@code again} ago.
+     */
     void later(String what, Duration again, NodeWork work) {
         chores.later(
                 what,

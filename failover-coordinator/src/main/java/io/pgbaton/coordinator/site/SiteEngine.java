@@ -30,14 +30,17 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster in two sites, as one of them leads it (docs/failover.md, "Two sites"). Each round finds
- * this site's {@linkplain SiteRole role}. While it serves, its nodes are led as if there were no
- * other site.
+ * Manages one site of a cluster that spans two sites (docs/failover.md, "Two sites"). Each round
+ * determines this site's {@linkplain SiteRole role}. While the site is active, its nodes are
+ * managed as if there were no other site.
  */
 public final class SiteEngine implements Engine {
     private static final Logger LOG = Logger.getLogger(SiteEngine.class);
 
-    /** The first looks of a term, and those at a site that boots, have ended by then. */
+    /**
+     * How long a normally transient role must last before it is reported. The first polls of a
+     * decider's term, and those of a site that is booting, end within this time.
+     */
     private static final Duration UNSURE = Duration.ofSeconds(3);
 
     private final SiteContext site;
@@ -55,7 +58,10 @@ public final class SiteEngine implements Engine {
     private SiteReport.@Nullable Role last;
 
     /**
-     * @param homes makes what leads this site's nodes, anew for each time that it serves
+     * Creates the engine.
+     *
+     * @param homes creates the engine that manages this site's nodes; a new one is used for each
+     *     period in which the site is active
      */
     public SiteEngine(
             DeciderContext decider,
@@ -84,7 +90,10 @@ public final class SiteEngine implements Engine {
         this.news = new SiteNews(site);
     }
 
-    /** For a cluster file without sites: alerts about one that was taken out are over. */
+    /**
+     * Resolves any remaining alerts about sites, for a cluster whose file no longer declares a
+     * second site.
+     */
     public static void absent(RecoveryContext context, JournalBook book) {
         if (book.site().report().isPresent()) {
             SiteNews.forget(context);
@@ -129,7 +138,10 @@ public final class SiteEngine implements Engine {
         }
     }
 
-    /** While the writes move between the sites, one step follows the other without a pause. */
+    /**
+     * Runs one round. If the site's role changes, the new role's step runs immediately, so that a
+     * site switchover proceeds without delay.
+     */
     @Override
     public void round(Topology topology, @Nullable Journal open) {
         SiteRole before = site.standing(site.looks().now());
@@ -147,7 +159,9 @@ public final class SiteEngine implements Engine {
         }
     }
 
-    /** Whether it has been in a role for a while that should pass at once. */
+    /**
+     * Returns whether this site has been in a normally transient role for long enough to report it.
+     */
     private boolean unsure(SiteReport.Role role) {
         return since.known(this, role).compareTo(UNSURE) > 0;
     }

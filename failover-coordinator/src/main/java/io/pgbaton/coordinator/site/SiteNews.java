@@ -23,14 +23,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tells people of the two sites: a report in the store, and alerts. Nothing is decided by it. */
+/**
+ * Reports the state of the two sites to operators, as a status report in etcd and as alerts. No
+ * decision depends on it.
+ */
 final class SiteNews {
     private static final Duration EVERY = Duration.ofSeconds(3);
 
-    /** A link that is gone for a moment calls nobody. */
+    /**
+     * How long the other site must be unreachable before an alert is raised, so that a brief link
+     * outage raises none.
+     */
     private static final Duration SILENCE = Duration.ofSeconds(15);
 
-    /** Nor does a node that restarts, or one that is rewound after a move. */
+    /**
+     * How long a node must lag before an alert is raised, so that a restart, or a rewind after a
+     * change of site, raises none.
+     */
     private static final Duration BEHIND = Duration.ofSeconds(30);
 
     private static final String SILENT = "site-silent";
@@ -38,7 +47,7 @@ final class SiteNews {
     private static final String BOTH = "two-sites-serve";
     private static final String LOST = "site-lost-commits";
 
-    /** What is still looked after while the other site serves. */
+    /** The alerts that the coordinator keeps maintaining while this is the standby site. */
     private static final Set<String> OF_A_FOLLOWER =
             Set.of(SILENT, LAGS, BOTH, LOST, OwnRestarts.ALERT, "not-ready");
 
@@ -54,7 +63,7 @@ final class SiteNews {
         this.site = site;
     }
 
-    /** With each round. */
+    /** Updates the status report and the alerts. Called in every round. */
     void tell(SiteReport.Role role, Topology topology, SiteSight sight) {
         both(sight);
         SiteReport before = site.book().site().report().orElse(null);
@@ -62,7 +71,7 @@ final class SiteNews {
         if (!sight.unasked().isEmpty() || !(since.due(this, EVERY) || news)) {
             return;
         }
-        // Nodes write down for themselves how they came back.
+        // // Reload from etcd, because the nodes write their rejoin records themselves.
         site.book().load();
         List<String> own = SiteReports.lost(site.book().site().rejoins());
         List<String> lost = new ArrayList<>(own);
@@ -92,12 +101,15 @@ final class SiteNews {
                         + "; when that is seen to, run pgbaton site ack at the site of these nodes");
     }
 
-    /** This site follows from now on: what was found of its own primary is over. */
+    /**
+     * Resolves the alerts that apply only to an active site, when this site becomes the standby
+     * site.
+     */
     void follows() {
         Store store = site.decider().store();
         for (Store.RawEntry entry : store.list(Key.alertsPrefix(site.spec().name())).entries()) {
             StandingAlert alert = store.read(entry, StandingAlert.class).value();
-            // The backup-scheduler keeps its own.
+            // // The backup-scheduler maintains its own alerts.
             if ((alert.runbook().startsWith(Alert.PAGE) || OF_BACKUPS.contains(alert.alert()))
                     && !OF_A_FOLLOWER.contains(alert.alert())
                     && !FollowerWatch.looksAfter(alert.alert())) {
@@ -106,7 +118,7 @@ final class SiteNews {
         }
     }
 
-    /** Ends what was told of the sites of a cluster that has one only by now. */
+    /** Resolves the alerts about sites, for a cluster that now has only one. */
     static void forget(RecoveryContext context) {
         List.of(SILENT, LAGS, BOTH, LOST).forEach(name -> Alert.ofCluster(context, name).clear());
     }

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The replication slots that two sites need besides those of a recovery. Nothing is acknowledged
- * through them, so they are kept in sessions that take no lock.
+ * Maintains the replication slots that two sites need in addition to those that a recovery creates.
+ * No commit is acknowledged through these slots, so they are maintained without taking the control
+ * lock.
  */
 final class SiteSlots {
     private static final String OTHER_SITE = Sql.literal(SlotNames.OTHER_SITE);
@@ -27,10 +28,11 @@ final class SiteSlots {
     private SiteSlots() {}
 
     /**
-     * Has a node of the site that serves keep WAL for the other one: it may be the primary next,
-     * while the link is down. One that has outgrown {@code max_slot_wal_keep_size} begins anew.
+     * Makes a node of the active site retain WAL for the standby site, because it may become the
+     * primary while the link is down. A slot that has exceeded {@code max_slot_wal_keep_size} is
+     * recreated.
      *
-     * @param needed from where on; zero: as before
+     * @param needed the LSN from which WAL must be retained, or zero to leave the slot where it is
      */
     static void keep(Session node, Lsn needed) throws NodeException {
         node.query(
@@ -43,7 +45,10 @@ final class SiteSlots {
                 NodeLooks.PATIENCE);
     }
 
-    /** Makes this epoch's slots for far nodes on its primary, and drops those of earlier ones. */
+    /**
+     * Creates this epoch's slots for the remote nodes on the primary, and drops the inactive slots
+     * of earlier epochs.
+     */
     static void offer(Session primary, Epoch epoch, List<ClusterSpec.Node> far)
             throws NodeException {
         dropUpTo(primary, new Epoch(epoch.number() - 1));
@@ -57,7 +62,8 @@ final class SiteSlots {
     }
 
     /**
-     * Drops what is left on a node from the time when its site served: it would keep WAL for ever.
+     * Drops the slots that remain on a node from the time when its site was active. They would
+     * otherwise retain WAL forever.
      */
     static void release(Session standby, Epoch followed) throws NodeException {
         dropUpTo(standby, followed);
@@ -68,9 +74,9 @@ final class SiteSlots {
     }
 
     /**
-     * Whether a standby without an archive has replayed all that it has, and waits for a segment
-     * that is older than all of the primary's. No slot tells that, where the primary made its own
-     * after it had removed the segment.
+     * Returns whether a standby without a {@code restore_command} has replayed all its WAL, and
+     * waits for a segment that is older than any the primary has. The standby's slot does not
+     * reveal this if the primary created it after removing that segment.
      */
     static boolean cameTooLate(Session standby, Session primary) throws NodeException {
         String wanted = standby.query(WAITS_AT, NodeLooks.PATIENCE).single();

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jboss.logging.Logger;
 
 /**
- * Serves orders that this site is to serve. Each answer is found anew from the store, so that a
- * successor gives it too.
+ * Handles requests to make this site active ({@code pgbaton site take}). Each result is derived
+ * from the state in etcd, so that a successor of the decider reports the same.
  */
 final class TakeOrders {
     private static final Logger LOG = Logger.getLogger(TakeOrders.class);
@@ -29,7 +29,7 @@ final class TakeOrders {
         this.taking = taking;
     }
 
-    /** Does what is next for the order that stands, if any. */
+    /** Performs the next step of the current request, if there is one. */
     void serve(SiteReport.Role role, Topology topology, SiteSight sight) {
         SiteBook book = site.book().site();
         SiteTake order = book.order().filter(known -> !known.over()).orElse(null);
@@ -79,7 +79,8 @@ final class TakeOrders {
     }
 
     private void force(SiteTake order, SiteTake.Force force, Topology topology, SiteSight sight) {
-        // An answer from before the order may be the last of a site that was lost just now.
+        // // A remote node that appears to accept writes may have responded just before its site
+        // was lost. Wait until responses from before the request have expired.
         boolean stale =
                 since.lasts(this, order.id()).compareTo(NodeLooks.COUNTS) <= 0
                         && sight.far().values().stream().anyMatch(NodeLook::takesWrites);

@@ -32,17 +32,26 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
-/** The site that follows asks for the writes, waits for the baton, and takes it. */
+/**
+ * The standby site's part of a planned site switchover: requests the active role, waits for the
+ * baton, and takes it.
+ */
 final class Taking {
     private static final Logger LOG = Logger.getLogger(Taking.class);
 
-    /** For the other site's answer; less than the command waits for a beginning. */
+    /**
+     * How long to wait for the other site to answer a request. This is shorter than the time that
+     * the command waits for the switchover to start.
+     */
     private static final Duration ANSWER = Duration.ofSeconds(12);
 
-    /** For the baton, while clients wait. */
+    /** How long to wait for the baton while clients are paused. */
     private static final Duration BATON = Duration.ofSeconds(8);
 
-    /** For the old primary to stop. Past it the move goes on, and the nodes there are rewound. */
+    /**
+     * How long to wait for the old primary to stop. After that the switchover continues, and the
+     * other site's nodes will be rewound.
+     */
     private static final Duration SHUTDOWN = Duration.ofSeconds(5);
 
     private static final Duration LOOK = Duration.ofMillis(500);
@@ -59,7 +68,10 @@ final class Taking {
         this.readiness = readiness;
     }
 
-    /** Takes a baton that has arrived, whoever asked for it; whether its recovery can begin. */
+    /**
+     * Takes a baton that has arrived, even if no current request asks for it. Returns true if it
+     * was taken, and the recovery at this site can begin.
+     */
     boolean takes(Topology followed, SiteSight seen) {
         boolean awaits = site.book().open().isPresent();
         SiteSight sight =
@@ -69,8 +81,8 @@ final class Taking {
             Optional<Journal> claimed = taking.claim(holder.getValue(), holder.getKey());
             if (claimed.isPresent()) {
 
-                // A primary that stops sends its standbys all that it has, and then ends their
-                // streams.
+                // // Wait for the streams to end: a primary that shuts down first sends all its WAL
+                // to its standbys.
                 SiteSight still =
                         site.looks()
                                 .await(
@@ -89,8 +101,8 @@ final class Taking {
     }
 
     private Map<String, Baton> holders(Topology followed, SiteSight sight) {
-        // After a later epoch there, which a person has forced, this site would only be replaced
-        // again.
+        // // Ignore a baton if an operator has since forced a later epoch at the other site: this
+        // site would only be replaced again.
         Epoch theirs = site.standing(sight).theirs();
         Map<String, Baton> holders = new TreeMap<>();
         sight.candidates()
@@ -107,7 +119,9 @@ final class Taking {
         return holders;
     }
 
-    /** Has both sites check an order, and begins it where nothing stands against it. */
+    /**
+     * Runs the pre-flight checks of a request at both sites, and starts the switchover if all pass.
+     */
     void ask(SiteTake order, Topology followed, SiteSight sight) {
         boolean late = since.lasts(this, order.id()).compareTo(ANSWER) > 0;
         if (!late && (!readiness.isNewerThan(order.id()) || !sight.unasked().isEmpty())) {
@@ -152,7 +166,8 @@ final class Taking {
     }
 
     private void begin(SiteTake order, Topology followed, SiteSight sight) {
-        // The other site has just answered. Where this one boots with a baton, it has to ask again.
+        // // Record the servers' start times, because the other site has just responded. If this
+        // site later boots with a baton, it has to query the other site again.
         site.book().site().record(sight::witnessing);
         try (PoolPauses.Look pools = site.pauses().look();
                 Session primary = site.looks().open(followed.primary())) {
@@ -172,7 +187,10 @@ final class Taking {
         }
     }
 
-    /** While the pools wait, and no baton has come: lets them go on where none will. */
+    /**
+     * Aborts the wait for the baton, which resumes the pools, if the other site has refused or the
+     * wait has timed out.
+     */
     void awaits(Journal open, Topology followed, SiteSight sight) {
         String refused =
                 site.book().site().order().flatMap(order -> answer(order, followed, sight)).stream()

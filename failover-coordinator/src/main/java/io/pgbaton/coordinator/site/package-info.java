@@ -1,4 +1,7 @@
-/** A cluster in two data centres: which of them serves, and what each does for the other. */
+/**
+ * Clusters that span two data centers: determines which site is active, and performs the work that
+ * each site does for the other.
+ */
 @NullMarked
 package io.pgbaton.coordinator.site;
 

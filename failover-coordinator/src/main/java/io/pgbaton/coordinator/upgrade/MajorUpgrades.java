@@ -35,9 +35,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves an order that the cluster gets another major version (docs/failover.md, "Another major
- * version"). While the other side is made, and while it follows, the one that serves is looked
- * after as always: all that takes long runs beside the decider's thread.
+ * Carries out a request for a major version upgrade (docs/failover.md, "Another major version").
+ * While the inactive side is being built or is replicating, the active side is managed as usual:
+ * all long-running work happens outside the decider's thread.
  */
 public final class MajorUpgrades {
 
@@ -45,19 +45,28 @@ public final class MajorUpgrades {
 
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
-    /** A slot waits for the transactions that run. */
+    /**
+     * The statement timeout for upgrade work. It is long because creating a logical slot waits for
+     * the running transactions.
+     */
     private static final Duration WORK = Duration.ofMinutes(5);
 
     private static final Duration REST = Duration.ofSeconds(10);
 
     private static final Duration GUARD = Duration.ofSeconds(30);
 
-    /** What was not found equal takes its time, too. */
+    /**
+     * The interval at which rows that were not found equal are compared again, which also takes a
+     * long time.
+     */
     private static final Duration ALL_AGAIN = Duration.ofMinutes(10);
 
     private static final Duration COMPARING = Duration.ofMinutes(1);
 
-    /** Of that, for what was found equal before: a switchback may be urgent. */
+    /**
+     * The part of the final row comparison that may be spent rechecking rows already found equal.
+     * It is short because a switchback may be urgent.
+     */
     private static final Duration ONCE_MORE = Duration.ofSeconds(15);
 
     private final DeciderContext decider;
@@ -69,28 +78,37 @@ public final class MajorUpgrades {
     private final SideNodes nodes;
     private @Nullable Work work;
 
-    /** The order whose traces are gone from the side that serves; a successor looks once more. */
+    /**
+     * The ID of the upgrade whose slots and other objects have been removed from the active side. A
+     * successor of the decider repeats the cleanup.
+     */
     private volatile @Nullable String tidied;
 
-    /** The order whose new indexes are known to be in order. */
+    /**
+     * The ID of the upgrade for which the new side's indexes are known to match its collation
+     * versions.
+     */
     private volatile @Nullable String sorted;
 
-    /** Whether the sides are to change places now. */
+    /** Whether a switchover or switchback between the sides is currently requested. */
     private volatile boolean asked;
 
-    /** Whether their rows were compared for that. */
+    /** Whether the rows have been compared for the currently requested switchover or switchback. */
     private volatile boolean compared;
 
-    /** Something that runs beside the decider's thread, and what the order says when it is done. */
+    /**
+     * A task that runs outside the decider's thread, with the upgrade's record at its start and the
+     * record that it produces.
+     */
     private record Work(String name, MajorUpgrade began, CompletableFuture<MajorUpgrade> result) {}
 
-    /** Work on the databases. */
+    /** Work on the databases that returns the upgrade's updated record. */
     @FunctionalInterface
     private interface Task {
         MajorUpgrade run() throws NodeException;
     }
 
-    /** Work on both sides' rows. */
+    /** A comparison of the rows on both sides. */
     @FunctionalInterface
     private interface Comparing {
         void with(RowProof proof) throws NodeException;
@@ -119,9 +137,9 @@ public final class MajorUpgrades {
     }
 
     /**
-     * Does what is next, while the primary is well.
+     * Performs the next step of the upgrade. Called while the primary is serving clients.
      *
-     * @return how it ended, where the sides were to change places
+     * @return the outcome of a switchover or switchback between the sides, if one ran
      */
     public Optional<Outcome> serve(Topology topology) {
         MajorUpgrade order = book.requests().majorUpgrade().orElse(null);
@@ -150,7 +168,8 @@ public final class MajorUpgrades {
                 work(order, "turn", () -> turned(seen, other));
             }
             case ASKED -> {
-                // Whoever has the other side follow would have it do so while it begins to serve.
+                // // Wait for the background task: it could put the inactive side back into
+                // follower mode while that side is becoming active.
                 if (busy()) {
                     return Optional.empty();
                 }
@@ -170,7 +189,10 @@ public final class MajorUpgrades {
         return book.requests().majorUpgrade().orElseThrow();
     }
 
-    /** Its slots are gone with the old primary. */
+    /**
+     * Records that the inactive side has become unusable, because the slots that it read were on
+     * the previous primary.
+     */
     private void lost(MajorUpgrade order, Topology topology) {
         watch.over();
         answer(
@@ -199,11 +221,13 @@ public final class MajorUpgrades {
 
     private MajorUpgrade published(MajorUpgrade order, String copy) throws NodeException {
         try (SideDatabases serving = open(context.spec(), order.publisher())) {
-            // First: what is changed after the slots were made is not in the copy.
+            // // Record the catalogs first: changes made after the slots are created are not in the
+            // copy.
             serving.remember();
             serving.compareAnew();
             Lsn since = serving.publish(SideDatabases.FORTH);
-            // Otherwise the copy waits for the next record of a cluster that nobody writes to.
+            // // Write to the WAL, or on an idle cluster the copy would keep waiting for the next
+            // record.
             serving.mark(context.clock().millis());
             return order.copied(copy, since);
         }
@@ -232,7 +256,10 @@ public final class MajorUpgrades {
         }
     }
 
-    /** The side that served follows from now on; nothing of the way there is left. */
+    /**
+     * Reverses the replication after a switch: the previously active side subscribes to the now
+     * active one, and the replication in the old direction is removed.
+     */
     private MajorUpgrade turned(MajorUpgrade order, ClusterSpec other) throws NodeException {
         String there = order.moved() ? SideDatabases.FORTH : SideDatabases.BACK;
         String back = order.moved() ? SideDatabases.BACK : SideDatabases.FORTH;
@@ -248,7 +275,10 @@ public final class MajorUpgrades {
         }
     }
 
-    /** Also sees to it that nobody but the replication writes there, and compares the rows. */
+    /**
+     * Checks that the inactive side is replicating. Also periodically ensures that only replication
+     * writes to that side, and compares the rows of both sides.
+     */
     private MajorUpgrade watched(MajorUpgrade order, ClusterSpec other) throws NodeException {
         MajorUpgrade next = watch.look(order);
         if (watch.complained()) {
@@ -258,7 +288,8 @@ public final class MajorUpgrades {
                 }
             }
         } else if (next.state() == State.FOLLOWING && since.due("guard", GUARD)) {
-            // A large cluster takes hours, and whether it follows is to be known all the time.
+            // // Limit the comparison: on a large cluster it takes hours, and replication must be
+            // checked throughout.
             Deadline deadline = Deadline.after(GUARD);
             boolean again = since.due("all again", ALL_AGAIN);
             compare(order, other, proof -> proof.run(again, () -> !asked && !deadline.passed()));
@@ -266,7 +297,7 @@ public final class MajorUpgrades {
         return next;
     }
 
-    /** The last look before the sides change places. */
+    /** Compares the rows one last time before a switchover or switchback. */
     private MajorUpgrade compared(MajorUpgrade order, ClusterSpec other) {
         Deadline deadline = Deadline.after(COMPARING);
         compare(
@@ -287,13 +318,16 @@ public final class MajorUpgrades {
             side.follow(SideDatabases.wayBack(order));
             comparing.with(new RowProof(serving, side));
         } catch (NodeException e) {
-            // Whether it follows is told by the other side's slots, and what was not compared as
-            // well.
+            // // Logging is enough: broken replication is detected from the slots, and rows that
+            // were not compared are reported as unverified.
             LOG.infof("major upgrade side=%s cause=%s", order.first(), e.getMessage());
         }
     }
 
-    /** What was changed in the cluster file since the other side's was made holds there, too. */
+    /**
+     * Applies the changes made to the active cluster file since the inactive side's file was
+     * created to that file as well.
+     */
     private MajorUpgrade renewed(MajorUpgrade order) {
         return DeclaredFile.of(decider.store(), decider.cluster())
                 .inForce()
@@ -328,7 +362,10 @@ public final class MajorUpgrades {
         };
     }
 
-    /** The slots first: they can fill the disk of the side that serves. */
+    /**
+     * Removes the inactive side. The replication slots are dropped first, because they can fill the
+     * active side's disk.
+     */
     private void remove(MajorUpgrade order, Topology topology) {
         if (!order.id().equals(tidied)) {
             work(order, "tidy", () -> tidied(order, topology));
@@ -363,7 +400,10 @@ public final class MajorUpgrades {
         return work != null && !work.result().isDone();
     }
 
-    /** Runs it beside the decider's thread, once; what it ends with is written down. */
+    /**
+     * Starts a task outside the decider's thread, unless it is already running. A later call stores
+     * the finished task's result in etcd.
+     */
     private void work(MajorUpgrade order, String name, Task task) {
         Work known = work;
         if (known == null || !known.name().equals(name)) {
@@ -392,7 +432,8 @@ public final class MajorUpgrades {
                 .whenComplete(
                         (next, trouble) -> {
                             if (trouble == null) {
-                                // Somebody may have asked for the next step meanwhile.
+                                // // Discard the result if the record has changed in the meantime,
+                                // for example because an operator requested the next step.
                                 if (!next.equals(order) && order.equals(known.began())) {
                                     answer(next);
                                 }

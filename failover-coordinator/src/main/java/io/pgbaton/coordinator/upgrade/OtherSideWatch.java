@@ -17,26 +17,35 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Looks whether the side that does not serve still reads what the other one writes. While it does
- * not, the serving primary keeps its log, until its disk is full.
+ * Checks that the inactive side of a major upgrade is still replicating from the active side. If it
+ * is not, the active primary retains WAL until its disk is full.
  */
 final class OtherSideWatch {
 
-    /** What an order's answer begins with while a step fails. */
+    /** The prefix of an upgrade's status message while a step is failing and being retried. */
     static final String AGAIN = "tries again: ";
 
     private static final String ALERT = "upgrade-behind";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** What is over with the next attempt is not worth a call. */
+    /**
+     * How long apply errors must persist before the alert is raised, so that an error that the next
+     * attempt fixes raises none.
+     */
     private static final Duration SHORT = Duration.ofSeconds(10);
 
     private static final Duration LONG = Duration.ofMinutes(1);
 
-    /** A large transaction takes its time. */
+    /**
+     * How long the inactive side may lag without progress before the alert is raised. Applying a
+     * large transaction takes a long time.
+     */
     private static final Duration HANGS = Duration.ofMinutes(10);
 
-    /** Whoever works tells it every few seconds. */
+    /**
+     * How long a node may send no progress report before it counts as stuck. A working node reports
+     * every few seconds.
+     */
     private static final Duration SILENT = Duration.ofMinutes(2);
 
     private static final long MUCH = 64L << 20;
@@ -46,10 +55,10 @@ final class OtherSideWatch {
     private final Since since;
     private final Alert alert;
 
-    /** Why the newest attempt to make that side did not go on. */
+    /** The reason why the latest attempt to build the inactive side made no progress. */
     private volatile String stuck = "";
 
-    /** Whether a change could not be applied when it was last looked at. */
+    /** Whether the last check found a change that the inactive side could not apply. */
     private volatile boolean complained;
 
     OtherSideWatch(DeciderContext decider, RecoveryContext context, Since since) {
@@ -59,12 +68,16 @@ final class OtherSideWatch {
         this.alert = Alert.ofCluster(context, ALERT);
     }
 
-    /** Tells when the other side gets stuck while it is still made, and its slots wait for it. */
+    /**
+     * Raises the alert if building the inactive side is stuck while the slots for it are retaining
+     * WAL.
+     */
     void build(MajorUpgrade order, Collection<UpgradedNode> told) {
         String now = stuck(order, told);
         if (!now.isEmpty()) {
             stuck = now;
-            // It is tried again and again, and looks well in between.
+            // // Remember the failure for a while: the build is retried constantly, and appears
+            // healthy between failures.
             since.postpone("stuck lately", SILENT);
         }
         boolean lately = !since.isDue("stuck lately");
@@ -94,12 +107,18 @@ final class OtherSideWatch {
                 : silent.compareTo(SILENT) > 0 ? its.node() + " has stopped working on it" : "";
     }
 
-    /** Whether rows may be missing there: somebody can have had a change left out. */
+    /**
+     * Returns whether the last check found an apply error. Rows may then be missing on the inactive
+     * side, because an operator may have skipped the failing change.
+     */
     boolean complained() {
         return complained;
     }
 
-    /** What becomes of an order whose other side follows. */
+    /**
+     * Checks the replication to the inactive side, and updates the alert. Returns the upgrade's
+     * record, which marks that side as unusable if WAL that it needs is gone.
+     */
     MajorUpgrade look(MajorUpgrade order) throws NodeException {
         SideSlots slots = SideSlots.of(decider.dialer(), context.spec(), order, TIMEOUT);
         if (slots.lost() || slots.behind() == null) {
@@ -127,8 +146,9 @@ final class OtherSideWatch {
     }
 
     /**
-     * Why its log is kept, once that lasts: a worker that fails is started again and again, and
-     * looks like one that reads.
+     * Returns why the primary is retaining WAL for the inactive side, or an empty string unless the
+     * problem has persisted. Apply errors are checked separately, because a failing worker is
+     * restarted repeatedly and appears to be reading.
      */
     private String trouble(MajorUpgrade order, SideSlots slots) {
         String complaints = complaints(order, slots);
@@ -154,12 +174,13 @@ final class OtherSideWatch {
             return slots.complaints(
                     decider.dialer(), ClusterSpecReader.stored(order.file()), order, TIMEOUT);
         } catch (NodeException e) {
-            // Nobody reads then, which is told.
+            // // An unreachable inactive side does not read its slots either, which is reported
+            // separately.
             return "";
         }
     }
 
-    /** Nobody is to read any more. */
+    /** Resolves the alert, because the inactive side is no longer expected to replicate. */
     void over() {
         alert.clear();
     }

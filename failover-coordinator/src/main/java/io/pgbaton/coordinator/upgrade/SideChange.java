@@ -42,20 +42,24 @@ import java.util.UUID;
 import org.jboss.logging.Logger;
 
 /**
- * The two sides of a major upgrade change places (docs/failover.md, "Another major version").
+ * Switches clients from the active side of a major upgrade to the inactive side (docs/failover.md,
+ * "Another major version").
  *
  * <ol>
- *   <li>while all goes on: both have the same schema, the other side is not far behind, and its
- *       primary has the rule that it will serve by; what it writes will be held for the way back;
- *   <li>a switchover's journal is opened: the pools pause, and the serving primary is brought to a
- *       standstill;
- *   <li>a mark is written there, after everything; once it has arrived, the other side has all;
- *   <li>the other side's voters have flushed it, too;
- *   <li>one transaction exchanges cluster file and topology, and opens the next epoch, in which the
- *       new primary takes the writes as one that is re-adopted does: the point of no return.
+ *   <li>While clients keep working, check that both sides have the same schema and that the
+ *       inactive side is not far behind. Give the inactive side's primary its future quorum rule,
+ *       and retain its changes for a switchback.
+ *   <li>Open a switchover's journal, which pauses the pools, and stop all writes on the active
+ *       primary.
+ *   <li>Write a final mark on the active primary. Once the mark has been replicated, the inactive
+ *       side has all changes.
+ *   <li>Wait until the inactive side's voters have flushed those changes too.
+ *   <li>In one etcd transaction, exchange the cluster file and the topology, and open the next
+ *       epoch, in which the new primary starts accepting writes through a re-adoption. This is the
+ *       point of no return.
  * </ol>
  *
- * <p>What fails before that transaction is taken back as a switchover is.
+ * <p>A failure before that transaction is rolled back as in a switchover.
  */
 public final class SideChange {
 
@@ -69,9 +73,9 @@ public final class SideChange {
     private final StepTimes times;
 
     /**
-     * One run.
+     * Creates one run of a switch between the sides.
      *
-     * @param other the cluster file of the side that is to serve
+     * @param other the cluster file of the side that is to become active
      */
     public SideChange(
             RecoveryContext context,
@@ -88,9 +92,10 @@ public final class SideChange {
     }
 
     /**
-     * All of it.
+     * Runs the whole switch between the sides.
      *
-     * @throws GivenUp why it cannot begin: nothing was touched, and nobody had to wait
+     * @throws GivenUp if the switch cannot begin; the active side is unchanged, and no client was
+     *     paused
      */
     public Outcome carryOut(MajorUpgrade order) throws GivenUp {
         Journal planned =
@@ -117,7 +122,8 @@ public final class SideChange {
                 WayBack back = new WayBack(to, order)) {
             next.setOnce("default_transaction_read_only", "off");
             requireOwnArchive(from, to);
-            // First, so that what changes from here on is seen later.
+            // // Take the catalogs' fingerprints before comparing them, so that any later change is
+            // detected.
             Map<String, String> catalogs = from.catalogs(to);
             requireNone(from.against(to, catalogs.keySet()), order);
             to.takeSequences(from);
@@ -156,7 +162,8 @@ public final class SideChange {
     }
 
     /**
-     * What the new primary writes is held for the old side; until they change places, it follows.
+     * Retains the new primary's changes for the old side, to allow a switchback. Keeps the new side
+     * in follower mode unless the switch goes ahead.
      */
     private static final class WayBack implements AutoCloseable {
 
@@ -167,18 +174,22 @@ public final class SideChange {
         WayBack(SideDatabases side, MajorUpgrade order) throws NodeException {
             this.side = side;
             this.name = SideDatabases.wayBack(order);
-            // What others have written until now is noted; from here on nobody may.
+            // // Notes what other clients have written to this side so far. From now on they must
+            // not write to it.
             side.follow(name);
         }
 
-        /** From where on. */
+        /**
+         * Confirms that the switch goes ahead, and returns the LSN from which the new primary's
+         * changes are retained.
+         */
         Lsn keep() throws NodeException {
             Lsn since = side.held(name);
             kept = true;
             return since;
         }
 
-        /** It follows on. */
+        /** Returns the inactive side to follower mode, unless {@link #keep} was called. */
         @Override
         public void close() {
             if (!kept) {
@@ -200,7 +211,10 @@ public final class SideChange {
                 context.guard());
     }
 
-    /** As many as wait now, as far as there are so many. */
+    /**
+     * Returns the quorum rule for the new primary. It has the current n, limited to the number of
+     * voters on the new side.
+     */
     private DurabilityRule rule(Journal planned, String primary) {
         Set<String> voters = new TreeSet<>();
         other.nodes().stream()
@@ -215,7 +229,11 @@ public final class SideChange {
                 Math.min(topology().rule().n(), voters.size()));
     }
 
-    /** Segments of both have the same names: WAL-G would write over those of the other. */
+    /**
+     * Refuses the switch if backups are configured and both sides have the same {@code
+     * archive_command}. Their WAL segments have the same names, so WAL-G would overwrite one side's
+     * with the other's.
+     */
     private void requireOwnArchive(SideDatabases from, SideDatabases to)
             throws NodeException, GivenUp {
         if (context.spec().backup() != null && to.archiveCommand().equals(from.archiveCommand())) {
@@ -224,7 +242,10 @@ public final class SideChange {
         }
     }
 
-    /** Clients wait meanwhile, so only the databases whose catalogs have changed are looked at. */
+    /**
+     * Repeats the schema comparison while clients are paused. To keep the pause short, it covers
+     * only the databases whose catalogs have changed.
+     */
     private static void requireStillAlike(
             SideDatabases from, SideDatabases to, Map<String, String> before, MajorUpgrade order)
             throws NodeException, GivenUp {
@@ -242,7 +263,10 @@ public final class SideChange {
         }
     }
 
-    /** It is read-only still, and will be until it is re-adopted in the next epoch. */
+    /**
+     * Sets the quorum rule on the new primary, and checks that its voters are streaming. The node
+     * stays read-only until it is re-adopted in the next epoch.
+     */
     private void arm(NodeAccess there, ControlSession next, DurabilityRule rule)
             throws NodeException, GivenUp {
         next.raisePromise();
@@ -262,7 +286,8 @@ public final class SideChange {
 
     private void awaitMark(SideDatabases from, SideDatabases to, Deadline deadline)
             throws NodeException, GivenUp {
-        // No clock's: one that was set back could name a mark that has arrived long ago.
+        // // Use a random value, not a timestamp: a clock that was set back could repeat a mark
+        // that arrived long ago.
         long mark = UUID.randomUUID().getMostSignificantBits();
         from.mark(mark);
         if (!deadline.poll().until(() -> to.without(mark).isEmpty())) {
@@ -273,7 +298,7 @@ public final class SideChange {
         }
     }
 
-    /** The serving side takes the writes back, as after a switchover that is given up. */
+    /** Rolls back to the active side's primary, as after an aborted switchover. */
     private Outcome takeBack(Journal journal, Exception why) {
         times.ended(Journal.GIVEN_UP, String.valueOf(why.getMessage()));
         Journal told = book.write(times.into(journal));

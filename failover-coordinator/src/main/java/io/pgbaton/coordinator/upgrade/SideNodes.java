@@ -18,17 +18,24 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of the side that does not serve. Each does its part before its server starts, so it is
- * restarted until it has.
+ * Manages the nodes of the inactive side of a major upgrade. Each node does its part of the upgrade
+ * in {@code pgbaton node prepare}, before its server starts, so it is restarted until it has done
+ * so.
  */
 final class SideNodes {
 
     private static final Logger LOG = Logger.getLogger(SideNodes.class);
 
-    /** A node tells what it does each few seconds; one that does not is restarted. */
+    /**
+     * How long a node may send no progress report before it is restarted. A working node reports
+     * every few seconds.
+     */
     private static final Duration SILENT = Duration.ofSeconds(30);
 
-    /** What a node has told in the end is read by then. */
+    /**
+     * How long to wait after a failed restart before giving up on a node. A final report from the
+     * node has been read by then.
+     */
     private static final Duration TOLD = Duration.ofSeconds(10);
 
     private final Since since;
@@ -36,12 +43,14 @@ final class SideNodes {
     private final Executor beside;
     private final Map<Object, String> troubles = new ConcurrentHashMap<>();
 
-    /** A restart that a node needs for a state of an order. */
+    /** Identifies the restart that one node needs in one state of an upgrade. */
     private record Turn(String node, String order, MajorUpgrade.State state) {}
 
     /**
-     * @param restarts by a side's cluster file
-     * @param beside runs what takes long
+     * Creates the manager.
+     *
+     * @param restarts returns the way to restart nodes, given a side's cluster file
+     * @param beside runs the restarts, which take a long time
      */
     SideNodes(Since since, Function<ClusterSpec, NodeRestart> restarts, Executor beside) {
         this.since = since;
@@ -49,7 +58,10 @@ final class SideNodes {
         this.beside = beside;
     }
 
-    /** What the nodes do that have not come so far; empty: all have. */
+    /**
+     * Restarts nodes as needed, and describes those that have not reached the given step. Returns
+     * an empty string if all have.
+     */
     String waitsFor(
             MajorUpgrade order, ClusterSpec other, Map<String, UpgradedNode> told, Step step) {
         List<String> waits = new ArrayList<>();
@@ -76,7 +88,10 @@ final class SideNodes {
         return String.join("; ", waits);
     }
 
-    /** Which nodes keep their data, and why; empty: none does. */
+    /**
+     * Describes the nodes whose data could not be deleted, with the reasons. Returns an empty
+     * string if there are none.
+     */
     String keep(MajorUpgrade order, ClusterSpec other, Map<String, UpgradedNode> told) {
         List<String> keep = new ArrayList<>();
         for (ClusterSpec.Node node : other.nodes()) {
@@ -92,8 +107,9 @@ final class SideNodes {
     }
 
     /**
-     * Why a node's data are not waited for any more where they are to be deleted; without a word
-     * where it has none. It deletes them itself if it ever starts again.
+     * Returns why the removal no longer waits for a node to delete its data, or empty if it still
+     * waits. The reason is an empty string if the node has no data. A node that ever starts again
+     * deletes its data itself.
      */
     private Optional<String> given(
             MajorUpgrade order, ClusterSpec.Node node, @Nullable UpgradedNode its) {
@@ -106,7 +122,10 @@ final class SideNodes {
                 : Optional.empty();
     }
 
-    /** Whether its server runs, or nothing does, so that only a restart has it do its part. */
+    /**
+     * Returns whether only a restart makes the node do its part, because it has not reported
+     * anything, or because its server is running and is to be removed.
+     */
     private static boolean turned(@Nullable UpgradedNode its, Step step) {
         return its == null || step == Step.REMOVED && its.step() == Step.READY;
     }

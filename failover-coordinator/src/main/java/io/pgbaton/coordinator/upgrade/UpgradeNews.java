@@ -5,12 +5,15 @@ import io.pgbaton.events.UpgradeAdvanced;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Which of the things that are written down of a major upgrade are told to the world. */
+/** Decides which changes to a major upgrade's record are published as events. */
 final class UpgradeNews {
 
     private UpgradeNews() {}
 
-    /** Each state once; what it waits for in one state changes often, and is shown by status. */
+    /**
+     * Returns the event for a change of state, or for a status message where there was none.
+     * Further messages within a state change often, and are shown only by the status command.
+     */
     static Optional<UpgradeAdvanced> of(
             String cluster, MajorUpgrade before, MajorUpgrade now, Instant at) {
         boolean first = before.answer() == null && now.answer() != null;

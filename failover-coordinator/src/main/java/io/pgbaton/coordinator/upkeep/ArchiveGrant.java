@@ -15,8 +15,8 @@ import java.time.Duration;
 import org.jboss.logging.Logger;
 
 /**
- * Lets the sealed primary archive, and nobody else: it gets the {@linkplain ArchivePermit permit}
- * of that epoch.
+ * Allows only the sealed primary to archive WAL, by giving it the {@linkplain ArchivePermit permit}
+ * for its epoch.
  */
 final class ArchiveGrant {
 
@@ -33,13 +33,16 @@ final class ArchiveGrant {
         this.alert = Alert.ofBackups(context, "archive-not-granted");
     }
 
-    /** Whether there is something to do, or to look after. */
+    /** Returns whether the permit must be granted or checked again now. */
     boolean due(Topology topology) {
         return context.spec().backup() != null
                 && (!granted.equals(value(topology)) || since.isDue(this));
     }
 
-    /** Has the primary of a sealed epoch archive; where that fails it is due again. */
+    /**
+     * Grants the archive permit to the primary of a sealed epoch. After a failure, the grant
+     * remains due.
+     */
     void give(Promise mine, Topology topology) {
         try {
             if (given(mine, topology)) {

@@ -28,7 +28,10 @@ final class DelayedSlots {
 
     private static final Logger LOG = Logger.getLogger(DelayedSlots.class);
 
-    /** A slot is created only if that leaves room for the slots of the next epoch. */
+    /**
+     * Creates and advances one slot, and recreates it if it was invalidated. The slot is created
+     * only if {@code max_replication_slots} still leaves room for the next epoch's slots.
+     */
     private static final String KEEP =
             """
             select pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_name = %1$s and wal_status = 'lost';
@@ -72,7 +75,7 @@ final class DelayedSlots {
             if (state == null
                     || Boolean.TRUE.equals(state.delayed())
                     || (state.inRecovery() && state.receiver() == null)) {
-                // One that is down, or still catching up, keeps the slot that it has.
+                // // A standby that is down, or still catching up, keeps its existing slot.
                 kept.add(SlotNames.delayed(other.name()));
             }
             if (state != null && Boolean.TRUE.equals(state.delayed())) {
@@ -102,8 +105,9 @@ final class DelayedSlots {
     }
 
     /**
-     * From where a standby needs WAL. What it has received may end past a fork, and is then set
-     * aside: so only while it streams is more than its replayed WAL certain.
+     * Returns the LSN from which a standby needs WAL. This is its receive position while it
+     * streams, and otherwise its replay position, because received WAL may extend past a fork and
+     * is then set aside.
      */
     private static Lsn position(NodeState state) {
         String lsn =

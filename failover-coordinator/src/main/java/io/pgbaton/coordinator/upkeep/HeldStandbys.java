@@ -23,15 +23,19 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Between recoveries, what follows from the comparison of a held standby: a restart, so that {@code
- * node prepare} sets WAL past the fork aside, or an alert. Thread-safe.
+ * Handles standbys whose replay is delayed or paused, between recoveries. Depending on the
+ * comparison with the primary, restarts such a standby so that {@code node prepare} sets its WAL
+ * past the fork aside, or raises an alert. Thread-safe.
  */
 final class HeldStandbys {
 
     private static final Logger LOG = Logger.getLogger(HeldStandbys.class);
     private static final String ALERT = "restart-needed";
 
-    /** A repointed standby may not stream for hours, and each comparison locks the primary. */
+    /**
+     * The interval between comparisons of a standby that needs no further action. A repointed
+     * standby may not stream for hours, and each comparison takes the control lock on the primary.
+     */
     private static final Duration AGAIN = Duration.ofSeconds(15);
 
     private final RecoveryContext context;
@@ -40,14 +44,20 @@ final class HeldStandbys {
 
     private record Found(Epoch epoch, HeldStandby standby, Deadline again) {}
 
-    /** The one restart of an epoch, and why another would not help. */
+    /**
+     * The single restart that a standby gets in an epoch, with the reason why another would not
+     * help.
+     */
     private record Restart(Epoch epoch, String result) {}
 
     HeldStandbys(RecoveryContext context) {
         this.context = context;
     }
 
-    /** Repairs a standby, held or not, and returns why it does not follow; null if it does. */
+    /**
+     * Repairs a standby, held or not. Returns why it does not follow the primary, or null if it
+     * does.
+     */
     @Nullable NotRepointed repair(FollowerRepair repair, Epoch epoch, String node) {
         List<HeldStandby> held = new ArrayList<>();
         NotRepointed objection = repair.repair(node, held::add);
@@ -66,23 +76,32 @@ final class HeldStandbys {
         return objection;
     }
 
-    /** Whether a standby that does not stream is to be repaired now. */
+    /** Returns whether a standby that does not stream is due for a repair. */
     boolean due(String node, Epoch epoch) {
         Found last = found.get(node);
         return last == null || !last.epoch().equals(epoch) || last.again().passed();
     }
 
-    /** Whether this held standby was found repointed at its last comparison in this epoch. */
+    /**
+     * Returns whether this held standby was repointed according to its last comparison in this
+     * epoch.
+     */
     boolean repointed(String node, Epoch epoch) {
         return those(epoch, HeldStandby::repointed).contains(node);
     }
 
-    /** The held standbys whose data are proven to be on this epoch's line. */
+    /**
+     * Returns the held standbys whose replayed WAL is proven not to have diverged from this epoch's
+     * primary.
+     */
     Set<String> onLine(Epoch epoch) {
         return those(epoch, standby -> standby.replayed() == HeldLog.Replayed.ON_LINE);
     }
 
-    /** The running delayed standbys that need no alert for not streaming, or have one from here. */
+    /**
+     * Returns the running held standbys that need no separate alert for not streaming, because that
+     * is expected or because this class raises an alert for them.
+     */
     Set<String> accountedFor(Epoch epoch, Evidence evidence) {
         return those(
                         epoch,

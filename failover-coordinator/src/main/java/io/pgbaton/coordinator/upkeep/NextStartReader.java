@@ -32,7 +32,10 @@ final class NextStartReader {
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    /** {@code pg_file_settings} shows the files as they are now, whether reloaded or not. */
+    /**
+     * Selects the running and the configured value of each setting. {@code pg_file_settings} shows
+     * the files as they are now, whether reloaded or not.
+     */
     private static final String SETTINGS =
             """
             with files as materialized (select lower(name) as name, setting, seqno from pg_file_settings)
@@ -55,7 +58,7 @@ final class NextStartReader {
                    coalesce(has_function_privilege(to_regprocedure('pgbaton.unusable_files()'), 'execute'), false) as files
             """;
 
-    /** The libraries in PostgreSQL's contrib that can be preloaded and are no extensions. */
+    /** The libraries shipped with PostgreSQL that can be preloaded but are not extensions. */
     private static final List<String> MODULES =
             List.of(
                     "auth_delay",
@@ -77,7 +80,10 @@ final class NextStartReader {
         this.spec = spec;
     }
 
-    /** Reads all nodes on a thread of its own; completes exceptionally if one does not answer. */
+    /**
+     * Reads all nodes on a separate thread. The future completes exceptionally if a node does not
+     * respond.
+     */
     CompletableFuture<Map<String, NextStart>> readAll(String primary) {
         return CompletableFuture.supplyAsync(
                 () -> {
@@ -99,7 +105,8 @@ final class NextStartReader {
                 new ArrayList<>(
                         new FitnessReader(PATIENCE).read(dialer, spec, node).settings().flaws());
         if (!node.name().equals(primary)) {
-            // Its stream may have outlived the password that it started with.
+            // // Test the replication login: the standby's stream may have started with a password
+            // that is no longer valid.
             new ReplicationLoginProbe(dialer, spec, routes)
                     .from(node.name(), List.of(primary)).stream()
                             .filter(attempt -> attempt.result() == LoginAttempt.Result.FAILED)
@@ -134,8 +141,9 @@ final class NextStartReader {
     }
 
     /**
-     * An older grants.sql does not allow reading the library directory. A new library then counts
-     * as installed only if an extension of its name is available, or if it is part of PostgreSQL.
+     * Returns an error for each newly configured preload library that may be missing. Used if an
+     * older grants.sql does not allow reading the library directory. A library then counts as
+     * installed only if an extension of that name is available, or if it is part of PostgreSQL.
      */
     private static List<String> unknownLibraries(
             Session session, Map<String, String> running, Map<String, String> configured)

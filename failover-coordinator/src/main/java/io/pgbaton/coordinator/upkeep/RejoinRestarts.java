@@ -23,10 +23,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
 /**
- * A fenced old primary that still runs, and a standby that can never follow with its data, come
- * back by a restart, before which {@code pgbaton node prepare} rebuilds them. Where nobody can do
- * it, or it fails, or nobody said that the data of a standby may be replaced, an alert tells a
- * person.
+ * Restarts a fenced old primary that is still running, or a standby that cannot follow the primary
+ * with its current data, so that {@code pgbaton node prepare} rebuilds it as a standby. Raises an
+ * alert if no restart is possible, if the restart fails, or if {@code rejoin.reclone} does not
+ * allow replacing the standby's data.
  */
 final class RejoinRestarts {
 
@@ -42,10 +42,13 @@ final class RejoinRestarts {
         this.context = context;
     }
 
-    /** What is wrong with a node that is to be restarted. */
+    /** The reason why a node must be restarted. */
     private enum Ill {
         FENCED("is fenced and still runs", ""),
-        /** Before the seal its data may be the last: only a copy is taken beside them. */
+        /**
+         * The node is fenced, and the epoch cannot be sealed without it. Before the seal its data
+         * may be the last copy, so it is re-cloned next to that data, never rewound.
+         */
         NEEDED("is fenced, and the new primary serves nobody without it", " --reclone"),
         HALF("was killed in mid-promotion, and runs as a primary", ""),
         OFF_LINE("cannot follow the primary with the data it has", " --reclone");
@@ -60,10 +63,10 @@ final class RejoinRestarts {
     }
 
     /**
-     * While the primary of a sealed epoch is healthy.
+     * Restarts the nodes that need to rejoin, while the primary of a sealed epoch is healthy.
      *
-     * @param offLine standbys that are on record as having left its line, or as needing WAL that is
-     *     gone
+     * @param offLine the standbys that are recorded as having diverged from the primary, or as
+     *     needing WAL that is gone
      */
     void healthy(Topology topology, Evidence evidence, Set<String> offLine) {
         for (ClusterSpec.Node node : context.spec().nodes()) {
@@ -75,7 +78,8 @@ final class RejoinRestarts {
                 later(topology.epoch(), node, Ill.FENCED);
             } else if (StreamingStandbys.follows(context.spec(), topology, node.name(), state)) {
                 if (away.remove(node.name())) {
-                    // What comes next has nothing to do with that restart, and need not wait.
+                    // // The node has rejoined. A later problem is unrelated to that restart, and
+                    // need not wait for the retry interval.
                     since.postpone(node.name(), Duration.ZERO);
                 }
                 Alert.ofNode(context, node.name(), ALERT).clear();
@@ -86,12 +90,11 @@ final class RejoinRestarts {
     }
 
     /**
-     * While a promoted candidate, or an old primary that takes the role back, cannot be sealed:
-     * whose word is asked for, and who runs as a primary or has left the line, comes back the same
-     * way [H5] [H7].
+     * Restarts voters whose acknowledgement is needed to seal the epoch of a promoted candidate or
+     * a re-adopted primary, if they run as a primary or have diverged [H5] [H7].
      *
-     * @param sealed the topology in force
-     * @param epochs every epoch on record
+     * @param sealed the current topology
+     * @param epochs all recorded epochs
      */
     void unsealed(
             Journal open, Topology sealed, Collection<EpochRecord> epochs, Evidence evidence) {

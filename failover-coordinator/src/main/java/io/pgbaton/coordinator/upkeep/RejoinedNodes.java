@@ -17,8 +17,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whoever begins to follow the sealed primary is on its line: it need not be recloned any more
- * (I13), and what {@code pgbaton node prepare} left on record of its way back is told, once.
+ * Handles nodes that begin to follow the sealed primary. Such a node has not diverged, so it is
+ * removed from the record of nodes to re-clone (I13). The record of its rejoin that {@code pgbaton
+ * node prepare} left in etcd is published as an event, once.
  */
 final class RejoinedNodes {
 
@@ -35,9 +36,9 @@ final class RejoinedNodes {
     }
 
     /**
-     * While the primary of a sealed epoch is healthy.
+     * Checks for newly rejoined nodes, while the primary of a sealed epoch is healthy.
      *
-     * @param following who streams through this epoch's slot now
+     * @param following the standbys that currently stream through this epoch's slots
      */
     void healthy(JournalBook book, Topology topology, Set<String> following) {
         Set<String> onTheLine = new TreeSet<>(following);

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
-/** The restarts that this decider has begun: the decider's own thread waits for none. */
+/**
+ * Tracks the node restarts that this decider has started. Each runs on its own thread, so the
+ * decider's thread never waits for one.
+ */
 final class RestartRuns {
 
     private static final Logger LOG = Logger.getLogger(RestartRuns.class);
@@ -16,13 +19,13 @@ final class RestartRuns {
     private final Map<String, Run> runs = new ConcurrentHashMap<>();
 
     /**
-     * A restart that ended.
+     * A restart that has ended.
      *
-     * @param trouble why it failed, if it did
+     * @param trouble the reason for its failure, or empty if it succeeded
      */
     record Ended(long nanos, Optional<String> trouble) {
 
-        /** How long ago. */
+        /** Returns the time since the restart ended. */
         Duration ago() {
             return Duration.ofNanos(System.nanoTime() - nanos);
         }
@@ -32,12 +35,15 @@ final class RestartRuns {
         private volatile Optional<Ended> ended = Optional.empty();
     }
 
-    /** How a node's restart ended; begins it where none was begun. */
+    /**
+     * Returns the result of a node's restart, or empty while it is running. Starts the restart if
+     * none has been started.
+     */
     Optional<Ended> of(NodeRestart restart, ClusterSpec.Node node) {
         return runs.computeIfAbsent(node.name(), name -> start(restart, node)).ended;
     }
 
-    /** The next one of that node is a new one. */
+    /** Forgets a node's restart, so that the next call of {@link #of} starts a new one. */
     void forget(String node) {
         runs.remove(node);
     }

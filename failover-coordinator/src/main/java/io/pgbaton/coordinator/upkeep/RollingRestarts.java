@@ -28,19 +28,23 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves rolling restarts, a look at each round: standbys one after the other, each only while all
- * others are in sync; then a switchover, after which the old primary is restarted as after any
- * ({@link RejoinRestarts}). What does not come back ends it. At the start, and again before each
- * node's turn, all remaining nodes must pass the {@link RestartCheck}.
+ * Carries out rolling restarts, advancing them in each round. Restarts the standbys one at a time,
+ * each only while all others are in sync. Then requests a switchover, after which the old primary
+ * is restarted as after any switchover ({@link RejoinRestarts}). A node that does not come back
+ * stops the rolling restart. At the start, and again before each node's turn, all remaining nodes
+ * must pass the {@link RestartCheck}.
  *
- * <p>How far it is stands in the store before anything is done. A successor goes on with it; the
- * standby whose turn it was is then restarted once more.
+ * <p>Progress is stored in etcd before each action. A successor of the decider continues from
+ * there, and restarts the current standby once more.
  */
 public final class RollingRestarts {
 
     private static final Logger LOG = Logger.getLogger(RollingRestarts.class);
 
-    /** Beyond the command's own time: the node catches up, and becomes a voter again. */
+    /**
+     * How long a node may take to catch up and become a voter again, in addition to the restart
+     * command's own timeout.
+     */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final RecoveryContext context;
@@ -48,7 +52,10 @@ public final class RollingRestarts {
     private final RestartRuns runs = new RestartRuns();
     private final Supplier<CompletableFuture<Map<String, NextStart>>> reader;
 
-    /** The reading that is under way; dropped in any round that does not ask for it. */
+    /**
+     * The read of the nodes' configuration that is in progress. It is discarded in any round that
+     * does not need it.
+     */
     private @Nullable CompletableFuture<Map<String, NextStart>> reading;
 
     private boolean readingWanted;
@@ -71,7 +78,10 @@ public final class RollingRestarts {
         this.reader = reader;
     }
 
-    /** No journal is open, and the primary is not convicted. */
+    /**
+     * Advances the current rolling restart, if any. Called while no journal is open and the primary
+     * is not judged failed.
+     */
     public void serve(Topology topology, Judgement judgement, Evidence evidence) {
         if (!readingWanted) {
             reading = null;
@@ -194,7 +204,7 @@ public final class RollingRestarts {
                                 + judgement.reason());
     }
 
-    /** It is this node's turn once everybody is well. */
+    /** Starts this node's turn once the primary is healthy and all standbys are in sync. */
     private void next(RestartRequest request, Stop stop, Judgement judgement, RestartPlan plan) {
         if (stop.moves() != stop.node().equals(plan.topology().primary())) {
             end(request, State.STOPPED, "the role moved to " + plan.topology().primary());
@@ -241,7 +251,10 @@ public final class RollingRestarts {
         back(request, stop, new RestartPlan(plan.spec(), plan.topology(), since));
     }
 
-    /** The role is moved away; then the old primary is restarted, as after any switchover. */
+    /**
+     * Handles the primary's turn: requests a switchover, and waits for the old primary to be
+     * restarted, as it is after any switchover.
+     */
     private void moved(RestartRequest request, Stop stop, RestartPlan plan) {
         Optional<SwitchoverRequest> last = book.requests().switchover();
         boolean own = last.filter(s -> s.id().equals(request.id())).isPresent();

@@ -16,13 +16,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Changes the rule of a standing primary (docs/failover.md, "Changing the rule"): the new one is
- * recorded as pending before it is applied, so that both count meanwhile (I2); in force once it is
- * confirmed: a marker written after the postmaster has loaded the new names is reported flushed by
- * enough voters and by every walsender that was connected then [V6].
+ * Changes the quorum rule of a running primary (docs/failover.md, "Changing the rule"). The new
+ * rule is recorded as pending before it is applied, so that a recovery satisfies both rules in the
+ * meantime (I2). It becomes the current rule once it is confirmed: a marker written after the
+ * postmaster has loaded the new {@code synchronous_standby_names} is reported as flushed by enough
+ * voters, and by every walsender that was connected at that time [V6].
  *
- * <p>A pending rule leaves the record only after either rule was confirmed: as long as a walsender
- * may release by it, it counts.
+ * <p>A pending rule is removed from the record only after one of the two rules has been confirmed.
+ * It counts as long as a walsender may release commits by it.
  */
 public final class RuleChange {
 
@@ -35,12 +36,13 @@ public final class RuleChange {
     }
 
     /**
-     * Brings the topology to this rule, or goes on with a change that was begun, or, with the rule
-     * in force, takes it back.
+     * Changes the quorum rule to {@code next}, or continues a change that has begun. If {@code
+     * next} is the current rule, rolls back any pending change.
      *
-     * @param next one step from the rule in force, weaker or stronger
-     * @return whether it is in force now and no other pending; where not, it is tried again
-     * @throws IllegalArgumentException when another change was begun
+     * @param next the current rule, or a rule that is one step weaker or stronger
+     * @return whether {@code next} is now the current rule and none is pending; if not, the caller
+     *     retries
+     * @throws IllegalArgumentException if a change to a different rule is pending
      */
     public boolean to(Topology topology, DurabilityRule next, String why) throws NodeException {
         DurabilityRule pending = topology.pending();
@@ -66,7 +68,10 @@ public final class RuleChange {
         return true;
     }
 
-    /** The names of the rule, and the slots of whoever is declared now; confirmed. */
+    /**
+     * Updates the slots for the currently declared nodes and sets {@code
+     * synchronous_standby_names}. Returns whether the new rule was confirmed.
+     */
     private boolean applied(ControlSession primary, Topology topology, DurabilityRule next)
             throws NodeException {
         Arming arming = new Arming(access);
@@ -88,7 +93,8 @@ public final class RuleChange {
     }
 
     /**
-     * Whether commits wait where names are set: to be proven where they may have been empty [T1].
+     * Returns whether commits will wait for standbys once {@code synchronous_standby_names} is set.
+     * This must be tested if the setting may have been empty [T1].
      */
     private boolean waits(ControlSession primary, Topology topology) throws NodeException {
         boolean mayBeEmpty =

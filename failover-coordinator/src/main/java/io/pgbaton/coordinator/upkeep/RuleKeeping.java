@@ -23,19 +23,22 @@ import java.util.TreeSet;
 import org.jboss.logging.Logger;
 
 /**
- * Keeps the rule of a healthy primary as the cluster file and its standbys allow: it shrinks when a
- * voter is gone or declared no more, grows when a standby streams, and the primary's names are the
- * rule's (docs/failover.md, "Changing the rule"). On the decider's own thread, since it writes to
- * the store.
+ * Adapts the quorum rule of a healthy primary to the cluster file and the available standbys
+ * (docs/failover.md, "Changing the rule"). Removes a voter that is gone or no longer declared, adds
+ * a standby that streams, and keeps {@code synchronous_standby_names} equal to the rule. Runs on
+ * the decider's thread, because it writes to etcd.
  */
 final class RuleKeeping {
 
     private static final Logger LOG = Logger.getLogger(RuleKeeping.class);
 
-    /** Between two attempts at a change that was not confirmed. */
+    /** The delay before retrying a rule change that was not confirmed. */
     private static final Duration AGAIN = Duration.ofSeconds(2);
 
-    /** What was seen of the primary's names before a change counts no more after this time. */
+    /**
+     * How long {@code synchronous_standby_names} must differ from the quorum rule before it is
+     * corrected. Observations from before a change have expired by then.
+     */
     private static final Duration STALE = Sighting.FRESH.plusMillis(500);
 
     private final RecoveryContext context;
@@ -49,9 +52,9 @@ final class RuleKeeping {
     }
 
     /**
-     * While the primary is healthy: one step, if one is due.
+     * Performs one step of a rule change, if one is due. Called while the primary is healthy.
      *
-     * @param following standbys that follow through this epoch's slot, as they say
+     * @param following the standbys that report that they follow through this epoch's slots
      */
     void healthy(JournalBook book, Topology topology, Evidence evidence, Set<String> following) {
         NodeState primary = evidence.state(topology.primary()).orElse(null);
@@ -60,7 +63,8 @@ final class RuleKeeping {
         }
         degraded.look(topology.rule());
         if (primary.senders().stream().anyMatch(s -> s.state().equals(NodeState.HIDDEN))) {
-            // Who streams may not be read: nobody is known to be gone.
+            // // The monitor role may not read the walsenders' state, so no voter is known to be
+            // gone.
             return;
         }
         Set<String> voters = topology.voters();
@@ -82,7 +86,10 @@ final class RuleKeeping {
         }
     }
 
-    /** The rule in force, where the primary's names have not been its names for a while. */
+    /**
+     * Returns the current quorum rule, to be applied again, if the primary's {@code
+     * synchronous_standby_names} has differed from it for a while.
+     */
     private Optional<DurabilityRule> renamed(Topology topology, NodeState primary) {
         boolean named = topology.rule().names().matches(primary.synchronousStandbyNames());
         return since.lasts(this, named ? null : true).compareTo(STALE) > 0
@@ -90,7 +97,10 @@ final class RuleKeeping {
                 : Optional.empty();
     }
 
-    /** Those that a walsender of the primary streams to; it knows who can acknowledge. */
+    /**
+     * Returns the voters and following standbys that the primary reports as streaming. Only the
+     * primary knows which standbys can acknowledge commits.
+     */
     private static Set<String> streaming(
             NodeState primary, Set<String> voters, Set<String> following) {
         Set<String> streaming = new TreeSet<>();

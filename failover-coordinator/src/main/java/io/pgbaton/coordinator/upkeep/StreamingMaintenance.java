@@ -32,10 +32,10 @@ import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
 /**
- * Between recoveries: a node that takes writes and is not the primary is fenced; a standby that
- * follows nobody is revoked in this epoch, compared and sent to the primary (I13). Each on a thread
- * of its own, so that judging never waits for it; a recovery that begins meanwhile ends its
- * sessions (I11).
+ * Routine maintenance between recoveries. Fences any node other than the primary that accepts
+ * writes. Revokes a standby that does not follow the primary in this epoch, compares it, and
+ * repoints it (I13). Each such task runs on its own thread, so that failure detection never waits
+ * for it. A recovery that begins in the meantime terminates the task's sessions (I11).
  */
 public final class StreamingMaintenance implements AutoCloseable {
 
@@ -43,7 +43,10 @@ public final class StreamingMaintenance implements AutoCloseable {
     private static final String STRAY = "stray-primary";
     private static final Duration AGAIN = Duration.ofSeconds(2);
 
-    /** etcd elects another leader seldom. */
+    /**
+     * The interval for checking that etcd's leader is not on the primary's host. etcd rarely elects
+     * a new leader.
+     */
     private static final Duration LEADER_AGAIN = Duration.ofSeconds(15);
 
     private static final Duration SLOTS_AGAIN = Duration.ofSeconds(5);
@@ -51,8 +54,9 @@ public final class StreamingMaintenance implements AutoCloseable {
     private static final Duration SCHEDULER_AGAIN = Duration.ofMinutes(1);
 
     /**
-     * Whoever has lost its upstream only just now may be the first sign of a primary that dies:
-     * then nobody can be sent there, and a failover needs the nodes to itself.
+     * How long a standby must have been without an upstream before it is repointed. A lost upstream
+     * may be the first sign of a failing primary. Repointing is then pointless, and the failover
+     * needs exclusive access to the nodes.
      */
     private static final Duration ASTRAY = Duration.ofMillis(500);
 
@@ -70,7 +74,10 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final DuplicateStandbys duplicates;
     private final Since since = new Since(System::nanoTime);
 
-    /** Which node was found to have left the line of which epoch. */
+    /**
+     * The nodes that were found to have diverged, each with the epoch from whose primary it
+     * diverged.
+     */
     private final Map<String, Epoch> left = new ConcurrentHashMap<>();
 
     private Set<String> offLine = Set.of();
@@ -91,7 +98,7 @@ public final class StreamingMaintenance implements AutoCloseable {
         this.duplicates = new DuplicateStandbys(context, TellingPace.of(System::nanoTime));
     }
 
-    /** Whoever takes writes and is not the primary is fenced, whatever the verdict. */
+    /** Fences every node other than the primary that accepts writes, whatever the verdict. */
     public void strays(JournalBook book, Topology topology, Evidence evidence) {
         Promise promise = new Promise(topology.epoch(), book.token());
         for (ClusterSpec.Node node : context.spec().nodes()) {
@@ -107,8 +114,9 @@ public final class StreamingMaintenance implements AutoCloseable {
     }
 
     /**
-     * While the primary is healthy: standbys follow it, the rule is whole, its names are the
-     * rule's.
+     * Runs the routine maintenance and checks for the current primary. In particular, repoints
+     * standbys that do not follow it, and keeps the quorum rule and {@code
+     * synchronous_standby_names} up to date.
      */
     void healthy(JournalBook book, Topology topology, Evidence evidence) {
         Promise promise = new Promise(topology.epoch(), book.token());
@@ -160,12 +168,15 @@ public final class StreamingMaintenance implements AutoCloseable {
         return astray && lasts.compareTo(ASTRAY) >= 0;
     }
 
-    /** The standbys that were compared, and are not on the primary's line: they are on record. */
+    /**
+     * Returns the standbys that were compared with the primary and recorded as unable to follow it
+     * with their current data.
+     */
     Set<String> offLine() {
         return offLine;
     }
 
-    /** The standbys for which no alert is to say that they do not stream. */
+    /** Returns the standbys that need no separate alert for not streaming. */
     Set<String> accountedFor(Topology topology, Evidence evidence) {
         Set<String> all = new TreeSet<>(offLine);
         all.addAll(held.accountedFor(topology.epoch(), evidence));

@@ -9,7 +9,10 @@ import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.util.Set;
 
-/** What is out of order around a primary, and mended beside the decider's own thread. */
+/**
+ * Routine maintenance of a cluster: finds problems with its nodes, and repairs them, mostly outside
+ * the decider's thread.
+ */
 public final class Upkeep implements AutoCloseable {
 
     private final DeciderContext decider;
@@ -29,9 +32,10 @@ public final class Upkeep implements AutoCloseable {
     }
 
     /**
-     * While the primary serves.
+     * Runs the maintenance while the primary is serving clients.
      *
-     * @param moved whether the role went to it only just now: then the clients come first
+     * @param moved whether a failover or switchover has just ended; if so, only restarts of nodes
+     *     are handled, so that clients have priority
      */
     public void serving(Topology topology, Evidence evidence, boolean moved) {
         if (!moved) {
@@ -40,22 +44,24 @@ public final class Upkeep implements AutoCloseable {
         restarts.healthy(topology, evidence, maintenance.offLine());
     }
 
-    /** Standbys follow the primary, and its rule is whole. */
+    /** Repoints standbys that do not follow the primary, and keeps the quorum rule up to date. */
     public void around(Topology topology, Evidence evidence) {
         maintenance.healthy(book, topology, evidence);
     }
 
-    /** Whoever takes writes and is not the primary is fenced, whatever the verdict. */
+    /** Fences every node other than the primary that accepts writes, whatever the verdict. */
     public void strays(Topology topology, Evidence evidence) {
         maintenance.strays(book, topology, evidence);
     }
 
-    /** Nodes whose word an open journal waits for come back. */
+    /** Restarts nodes that must rejoin as standbys before an open journal's epoch can be sealed. */
     public void unsealed(Journal open, Topology sealed) {
         restarts.unsealed(open, sealed, book.epochs(), decider.evidence().now());
     }
 
-    /** The standbys that do not stream, and either have an alert of their own or need none. */
+    /**
+     * Returns the standbys that do not stream, and either have an alert of their own or need none.
+     */
     public Set<String> accountedFor(Topology topology, Evidence evidence) {
         return maintenance.accountedFor(topology, evidence);
     }

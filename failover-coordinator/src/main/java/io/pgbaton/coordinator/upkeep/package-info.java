@@ -1,4 +1,7 @@
-/** What is kept in order while the primary is well: standbys, rules, restarts. */
+/**
+ * Routine maintenance while the primary is healthy: repairs standbys, adapts the quorum rule, and
+ * restarts nodes.
+ */
 @NullMarked
 package io.pgbaton.coordinator.upkeep;
 
