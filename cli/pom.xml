@@ -13,7 +13,7 @@
 
   <properties>
     <test.logging/>
-    <!-- As the BOM's slf4j-api; the BOM has no binding to java.util.logging. -->
+    <!-- Must match the BOM's slf4j-api version; the BOM has no binding to java.util.logging. -->
     <slf4j-jdk14.version>2.0.17</slf4j-jdk14.version>
   </properties>
 
@@ -60,7 +60,7 @@
         <version>${dependency-plugin.version}</version>
         <executions>
           <execution>
-            <!-- The class path the front door runs this module on, and that of the jar. -->
+            <!-- Copies the dependencies for the class path of the ./pgbaton script and of the jar. -->
             <phase>package</phase>
             <goals>
               <goal>copy-dependencies</goal>

@@ -93,7 +93,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Checks the page's modules; nothing of it is served. -->
+      <!-- Type-checks the web page's JavaScript in tests; not part of the served page. -->
       <groupId>com.google.javascript</groupId>
       <artifactId>closure-compiler</artifactId>
       <version>${closure-compiler.version}</version>
@@ -113,7 +113,7 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <!-- The pages that say what to do about an alert, and those that they lead to. -->
+        <!-- The runbook pages that alerts link to, and the pages that those link to. -->
         <directory>../docs</directory>
         <targetPath>docs</targetPath>
         <includes>

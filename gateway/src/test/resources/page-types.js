@@ -1,6 +1,6 @@
 /**
- * @fileoverview What the gateway sends, for the type check of the page; the records are io.pgbaton.gateway.page.Page and
- *     io.pgbaton.operations.status.ClusterStatus.
+ * @fileoverview The types of the data that the gateway sends, for type-checking the page's JavaScript. They mirror the records
+ *     io.pgbaton.gateway.page.Page and io.pgbaton.operations.status.ClusterStatus.
  * @externs
  */
 

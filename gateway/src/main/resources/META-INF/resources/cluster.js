@@ -1,10 +1,10 @@
-/** Shows one cluster. */
+/** Renders the section of the page for one cluster. */
 
 import {element, having} from './dom.js';
 import {map} from './map.js';
 import {ago, clock, day} from './units.js';
 
-/** A shape beside each colour. */
+/** A symbol for each status, so that color is not the only indicator. */
 const SIGNS = {GOOD: '●', WARNING: '▲', BUSY: '◆', TROUBLE: '■'};
 
 /**
@@ -54,7 +54,7 @@ function alerts(status) {
 }
 
 /**
- * What somebody asked for, or should know.
+ * Lists holds, pending requests and other notes about the cluster.
  * @param {!Status} status
  * @return {?Element}
  */
@@ -90,7 +90,7 @@ function remarks(status) {
 }
 
 /**
- * The nodes of the other site, which no health-monitor here watches.
+ * Lists the other site's nodes, which this site's health-monitors do not probe.
  * @param {!Status} status
  * @return {?Element}
  */
@@ -106,7 +106,7 @@ function otherSite(status) {
 }
 
 /**
- * The running recovery step by step, or the last one, to be opened.
+ * Renders the steps of the failover or switchover in progress, or the latest one as a collapsed section.
  * @param {?Recovery|undefined} moved
  * @param {string} now
  * @return {?Element}

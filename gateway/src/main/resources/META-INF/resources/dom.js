@@ -1,11 +1,11 @@
-/** Makes and changes elements. What users typed only ever becomes text. */
+/** Creates and updates DOM elements. Strings always become text nodes, so user input is never parsed as HTML. */
 
-/** The attribute by which an element is known among its siblings. */
+/** The attribute that identifies an element among its siblings. */
 const KEY = 'data-key';
 
 /**
- * An element with its children; text stays text.
- * @param {string} tag with its class, as in "li.alert"
+ * Creates an element with these children. Strings become text nodes.
+ * @param {string} tag the tag name with optional classes, as in "li.alert"
  * @param {...(Node|string|null|Array<Node>)} children
  * @return {!Element}
  */
@@ -20,7 +20,7 @@ export function element(tag, ...children) {
 }
 
 /**
- * A part of a drawing.
+ * Creates an SVG element.
  * @param {string} tag
  * @param {...!Element} children
  * @return {!Element}
@@ -32,7 +32,7 @@ export function drawing(tag, ...children) {
 }
 
 /**
- * Gives an element these attributes, and returns it.
+ * Sets these attributes on an element, and returns it.
  * @param {!Element} made
  * @param {!Object<string, string>} attributes
  * @return {!Element}
@@ -43,8 +43,8 @@ export function having(made, attributes) {
 }
 
 /**
- * Makes one tree like another by the fewest changes, so that what a person has selected or opened
- * stays so.
+ * Updates the old tree to match the fresh one with minimal changes, which preserves the user's text
+ * selection and expanded sections.
  * @param {!Element} old
  * @param {!Element} fresh
  */
@@ -78,7 +78,7 @@ export function become(old, fresh) {
 }
 
 /**
- * Brings children with a key to where they are wanted, so that each stays itself when others come before it.
+ * Moves children that have a key to their new positions, so that each keeps its state when others are inserted before it.
  * @param {!Element} old
  * @param {!Array<!Node>} wanted
  */

@@ -1,12 +1,12 @@
-/** Draws a cluster: where clients are led, who streams from whom, and how far behind. */
+/** Draws a cluster's topology: the pools' targets, the replication tree, and each standby's lag. */
 
 import {drawing, element, having} from './dom.js';
 import {size} from './units.js';
 
-/** A node's states in which nobody has to look after it. */
+/** The node states that need no attention. */
 const AS_IT_SHOULD_BE = ['writable', 'streaming'];
 
-/** Whoever is further behind than this is drawn at the top. */
+/** The minimum range of the lag graph's vertical axis. A greater lag extends the range. */
 const LEAST_SECONDS = 10;
 
 const MINUTES = 60;
@@ -71,7 +71,7 @@ function lag(node) {
 }
 
 /**
- * How many seconds it was behind in the last hour.
+ * Draws a graph of a node's replication lag in seconds over the last hour.
  * @param {!Array<?number>} minutes
  * @return {?Element}
  */

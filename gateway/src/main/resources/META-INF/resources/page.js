@@ -1,10 +1,10 @@
-/** Follows the gateway and shows what it sends. */
+/** Subscribes to the gateway's updates and renders the page. */
 
 import {cluster, sign} from './cluster.js';
 import {become, element, having} from './dom.js';
 import {ago, clock, day} from './units.js';
 
-/** The gateway sends every two seconds. */
+/** The time without an update after which the connection counts as lost. The gateway sends one every two seconds. */
 const SILENT_MILLIS = 5000;
 
 const page = /** @type {!Element} */ (document.getElementById('page'));
@@ -16,7 +16,7 @@ let source = null;
 let shown = null;
 let heardAt = Date.now();
 
-/** A browser has few connections to a host: a page that nobody sees holds none. */
+/** Opens the update stream, or closes it while the page is hidden, because browsers allow few connections per host. */
 function follow() {
   if (source !== null) {
     source.close();

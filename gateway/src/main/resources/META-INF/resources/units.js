@@ -1,8 +1,8 @@
-/** Times and sizes as people read them; times are always UTC. */
+/** Formats times and sizes for display. Times are always in UTC. */
 
 /**
  * @param {string} at ISO 8601
- * @return {string} to the second
+ * @return {string} the time of day, to the second
  */
 export function clock(at) {
   return at.slice(11, 19) + 'Z';
@@ -10,14 +10,14 @@ export function clock(at) {
 
 /**
  * @param {string} at ISO 8601
- * @return {string} with its day
+ * @return {string} the date and time
  */
 export function day(at) {
   return at.slice(0, 10) + ' ' + clock(at);
 }
 
 /**
- * How long ago, roughly.
+ * Returns the approximate time that has passed since an instant.
  * @param {string} at ISO 8601
  * @param {string} now
  * @return {string}

@@ -2,7 +2,7 @@ package io.pgbaton.cli;
 
 import picocli.CommandLine.Option;
 
-/** Who is on record for what a command asks for; a mixin of such commands. */
+/** The {@code --author} option, a mixin of the commands that record who made a request. */
 public final class Author {
 
     @Option(

@@ -4,7 +4,10 @@ import io.pgbaton.cluster.store.Store;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 
-/** A command about one cluster: the one that was named, or the only one there is. */
+/**
+ * A command that operates on one cluster: the one that {@code --cluster} names, or the only one in
+ * etcd.
+ */
 public abstract class ClusterCommand implements Callable<Integer> {
 
     private final Pgbaton top;
@@ -25,20 +28,20 @@ public abstract class ClusterCommand implements Callable<Integer> {
         return top;
     }
 
-    /** The time by the clock that requests are stamped with. */
+    /** Returns the current time of the clock that timestamps requests. */
     protected final Instant now() {
         return top.external().clock().instant();
     }
 
     /**
-     * Looks at the options together, before anything is reached.
+     * Validates the combination of options, before any connection is opened.
      *
-     * @throws WrongUsage when they do not go together
+     * @throws WrongUsage if the options conflict
      */
     protected void check() {}
 
     /**
-     * Does it.
+     * Runs the command on the cluster.
      *
      * @return the exit status
      */

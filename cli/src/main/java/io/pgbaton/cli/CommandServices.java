@@ -18,56 +18,62 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What the commands reach outside of their process; a test puts something else in its place. */
+/**
+ * The external systems that the commands use: etcd, Kafka, servers, the clock and the terminal.
+ * Tests substitute fakes.
+ */
 public interface CommandServices {
 
-    /** The wall clock, and how a command waits. */
+    /** Returns the wall clock. */
     Clock clock();
 
-    /** The store behind these members; closed by the caller. */
+    /** Connects to etcd at these endpoints. The caller closes the returned store. */
     Store store(List<String> endpoints, EtcdAccess access);
 
-    /** What each of these monitors ({@code host:port}) sees, asked all at once. */
+    /**
+     * Queries these health-monitors ({@code host:port}) concurrently and returns their
+     * observations.
+     */
     Map<String, MonitorReport> observations(List<String> addresses, HttpAccess access);
 
-    /** The events behind these brokers. */
+    /** Returns a feed that reads events from these Kafka brokers. */
     EventFeed events(Brokers brokers);
 
-    /** Shows what the adoption of a new cluster would change. */
+    /** Returns the service that previews what the adoption of a new cluster would change. */
     AdoptionPreview adoption();
 
     /**
-     * What a person types in answer to a question; empty where nobody sits at a terminal.
+     * Prompts the user and returns the answer, or empty if there is no terminal.
      *
-     * @param question shown without a line's end
+     * @param question the prompt, printed without a line break
      */
     Optional<String> typed(String question);
 
-    /** The same as {@link #typed}, and what is typed is not shown. */
+    /** Prompts like {@link #typed}, but does not echo the input. */
     Optional<String> secret(String question);
 
-    /** Looks at a cluster by a connection string. */
+    /** Runs the checks of {@code pgbaton check} on the cluster that a connection string names. */
     ClusterCheck.Outcome check(ClusterCheck.Request request);
 
-    /** Whether somebody sits at a terminal, and sees what is printed at once. */
+    /** Returns whether the command runs in an interactive terminal. */
     boolean terminal();
 
-    /** How the side of a major upgrade that does not serve keeps up. */
+    /** Queries the servers for the replication status of the inactive side of a major upgrade. */
     SideLook sides(ClusterSpec serving, MajorUpgrade order);
 
-    /** Does something with a dialer for the logins of a user's connection string. */
+    /** Runs work with a dialer that logs in with a user-supplied connection string. */
     <T> T withDialer(Function<NodeDialer, T> work);
 
     /** Runs work with the dialer that the services use, for the roles of a cluster file. */
     <T> T withClusterDialer(Function<NodeDialer, T> work);
 
-    /** The variables of this process. */
+    /** Returns the environment variables of this process. */
     Map<String, String> environment();
 
     /**
-     * Waits.
+     * Sleeps for the given time.
      *
-     * @throws Trouble when it is interrupted
+     * @throws Trouble if the thread is interrupted
      */
     default void sleep(long millis) {
         try {

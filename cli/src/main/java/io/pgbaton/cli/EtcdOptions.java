@@ -9,7 +9,10 @@ import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** How a command gets into etcd. The environment is called as the services' settings are. */
+/**
+ * The TLS and authentication options for etcd. Their environment variables are named after the
+ * corresponding settings of the services.
+ */
 final class EtcdOptions {
 
     private static final String UNSET = ":-" + Option.NULL_VALUE + "}";
@@ -66,9 +69,9 @@ final class EtcdOptions {
     private @Nullable Path passwordFile;
 
     /**
-     * All of them together.
+     * Returns the TLS files and credentials that the options specify.
      *
-     * @throws WrongUsage when one of two that belong together is missing
+     * @throws WrongUsage if only one option of a required pair is given
      */
     EtcdAccess access() {
         if ((certificate == null) != (key == null)) {

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** The text of a file that an option names; {@code -} is standard input. */
+/** Reads a text file that an option names; {@code -} means standard input. */
 public final class FileText {
 
     private static final Path STANDARD_INPUT = Path.of("-");
@@ -15,10 +15,11 @@ public final class FileText {
     private FileText() {}
 
     /**
-     * All of it.
+     * Returns the entire content of the file.
      *
-     * @param advice how to name the right file, for example {@code name the cluster file with -f}
-     * @throws Trouble when it is missing, not to be read, or no text
+     * @param advice the remedy to append to an error, for example {@code specify the cluster file
+     *     with -f}
+     * @throws Trouble if the file is missing, unreadable or not valid text
      */
     public static String of(Path file, String advice) {
         try {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** How a command gets into the health-monitors, as {@link EtcdOptions} does into etcd. */
+/** The TLS and token options for the health-monitors, analogous to {@link EtcdOptions}. */
 final class HttpOptions {
 
     private static final String UNSET = ":-" + Option.NULL_VALUE + "}";

@@ -5,7 +5,7 @@ import io.pgbaton.cluster.domain.SwitchoverReport;
 import java.util.List;
 import java.util.Locale;
 
-/** Shows a person what is checked, then each step of a running journal once. */
+/** Prints the pre-flight checks of an operation, and then each step of its journal once. */
 public final class JournalSteps {
 
     private final Pgbaton top;
@@ -15,7 +15,7 @@ public final class JournalSteps {
         this.top = top;
     }
 
-    /** What was looked at before anything is touched. */
+    /** Prints the results of the pre-flight checks. */
     public void checks(List<SwitchoverReport.Check> checks) {
         for (SwitchoverReport.Check check : checks) {
             top.out()
@@ -29,7 +29,9 @@ public final class JournalSteps {
         top.out().flush();
     }
 
-    /** The steps that are new since the last look; none with {@code --json}. */
+    /**
+     * Prints the steps that were added since the previous call. Prints nothing with {@code --json}.
+     */
     public void tell(Journal journal) {
         if (top.json() || journal.steps().size() <= told) {
             return;

@@ -5,15 +5,17 @@ import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
 
-/** Keeps the libraries' logs off the terminal. */
+/** Keeps the log output of third-party libraries off the terminal. */
 final class LibraryLogging {
 
-    /** Held, since a logger that nobody holds forgets its level. */
+    /**
+     * A strong reference to the root logger, because a garbage-collected logger loses its level.
+     */
     private static final Logger ROOT = Logger.getLogger("");
 
     private LibraryLogging() {}
 
-    /** Logs nothing, or warnings on standard error. */
+    /** Disables logging or, if {@code verbose} is set, logs warnings to standard error. */
     static void configure(boolean verbose) {
         System.setProperty("io.netty.noUnsafe", "true");
         LogManager.getLogManager().reset();

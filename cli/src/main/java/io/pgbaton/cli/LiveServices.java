@@ -25,10 +25,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The real services. */
+/** The production implementation of {@link CommandServices}. */
 final class LiveServices implements CommandServices {
 
-    /** Slower than the services': this process has just started and has loaded nothing yet. */
+    /**
+     * Longer etcd timeouts than the services use, because this process has just started and has yet
+     * to load its classes.
+     */
     private static final EtcdTimings PATIENT =
             new EtcdTimings(
                     Duration.ofSeconds(3),

@@ -39,19 +39,19 @@ public final class Main {
 
     private Main() {}
 
-    /** Ends the process with the command's exit status. */
+    /** Runs the command and ends the process with its exit status. */
     public static void main(String[] args) {
         boolean verbose = Arrays.asList(args).contains("--verbose");
-        // Names are looked up as the services and all else on this host do it. Vert.x by itself
-        // would ask the name servers
-        // that JNDI knows, and without the module jdk.naming.dns public ones.
+        // Resolve host names as the services and other programs on this host do. Vert.x's own
+        // resolver would query the name servers that JNDI reports, or public ones if the module
+        // jdk.naming.dns is missing.
         System.setProperty("vertx.disableDnsResolver", "true");
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         LibraryLogging.configure(verbose);
         if (!verbose) {
-            // What a library or the JVM itself prints there is not for a person who asked for
-            // status.
+            // Hide what libraries or the JVM print to standard error; it would only confuse the
+            // user.
             System.setErr(
                     new PrintStream(
                             OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
@@ -59,14 +59,15 @@ public final class Main {
         int status = commandLine(new LiveServices(), out, err, args).execute(args);
         out.flush();
         err.flush();
-        // Not exit: threads of a library that do not end could hold the process.
+        // Use halt instead of exit: library threads that never end could block the shutdown.
         Runtime.getRuntime().halt(status);
     }
 
     /**
-     * The commands over what they reach: those that the words name, or all, where they name none or
-     * ask for help. A model of each command costs as much as what most of them do, and a node waits
-     * for {@code node prepare}.
+     * Builds the command line with only the subcommands that the arguments name, or with all of
+     * them if the arguments name none or request help. Building the picocli model of each command
+     * takes as long as running most commands, and PostgreSQL's start waits for {@code node
+     * prepare}.
      */
     static CommandLine commandLine(
             CommandServices external, PrintWriter out, PrintWriter err, String... words) {
@@ -120,7 +121,7 @@ public final class Main {
         return commands;
     }
 
-    /** What its help looks like, and that of its subcommands. */
+    /** Sets the help headings of a command and its subcommands. */
     private static void style(CommandLine command) {
         command.getCommandSpec()
                 .usageMessage()
@@ -130,7 +131,10 @@ public final class Main {
         command.getSubcommands().values().forEach(Main::style);
     }
 
-    /** The option is not inherited, because {@code -h} is the host for {@code check}. */
+    /**
+     * Adds the help option to a command and its subcommands. The option cannot be inherited,
+     * because {@code -h} means the host for {@code check}.
+     */
     private static void addHelp(CommandLine command) {
         CommandLine.Model.CommandSpec spec = command.getCommandSpec();
         String[] names =
@@ -146,7 +150,10 @@ public final class Main {
         command.getSubcommands().values().forEach(Main::addHelp);
     }
 
-    /** {@code pgbaton -h db1 check} must not end with 0, which means that nothing was found. */
+    /**
+     * Runs the parsed command. Rejects {@code pgbaton -h db1 check}, which would otherwise print
+     * the help and exit with 0, the status that means that the check found no problem.
+     */
     private static int execute(CommandLine.ParseResult parsed) {
         CommandLine.ParseResult command = parsed.subcommand();
         if (command != null
@@ -179,7 +186,10 @@ public final class Main {
         return CommandLine.ExitCode.USAGE;
     }
 
-    /** The words of a connection string without quotes are told as unmatched ones. */
+    /**
+     * Masks passwords in a usage error. picocli reports the words of an unquoted connection string
+     * as unmatched arguments.
+     */
     private static String withoutPasswords(String message) {
         return message.replaceAll("(?s)(password\\s*=).*", "$1...")
                 .replaceAll("(://[^:/@]*:).*@", "$1...@");

@@ -3,7 +3,10 @@ package io.pgbaton.cli;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Who is to be primary; a mixin of the commands that move the write role. */
+/**
+ * The {@code --to} option, which selects the new primary; a mixin of the switchover and failover
+ * commands.
+ */
 public final class NewPrimary {
 
     @Option(
@@ -14,7 +17,7 @@ public final class NewPrimary {
                             + " be).")
     private @Nullable String node;
 
-    /** The node that was named; null: none was. */
+    /** Returns the node that {@code --to} names, or null if the option is absent. */
     public @Nullable String node() {
         return node;
     }

@@ -19,44 +19,44 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the nodes themselves, with the control role of the cluster file. */
+/** Queries the PostgreSQL nodes directly, as the control role of the cluster file. */
 public final class NodeQuestions {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** For a catalog with very many tables. */
+    /** The timeout for catalog queries, which are slow in databases with very many tables. */
     private static final Duration LONG_LOOK = Duration.ofSeconds(60);
 
     private NodeQuestions() {}
 
     /**
-     * What their adoption would change.
+     * Returns what adopting the nodes would change.
      *
-     * @param lost the highest epoch that etcd has, where it has lost others; null: a new cluster
+     * @param lost the highest epoch that remains in etcd after it lost data; null for a new cluster
      */
     static AdoptionPlan adoption(ClusterSpec spec, @Nullable Epoch lost) {
         return ask(dialer -> new NodeSurvey(dialer).plan(spec, lost));
     }
 
-    /** What they lack to archive. */
+    /** Returns the prerequisites for WAL archiving that the nodes do not meet. */
     public static List<String> needs(ClusterSpec spec) {
         return ask(dialer -> ArchiveNeeds.of(dialer, spec, TIMEOUT));
     }
 
-    /** Whether the primary has archived what it has written until now. */
+    /** Makes the primary archive the WAL that it has written so far, and returns whether it did. */
     public static boolean newestArchived(ClusterSpec spec, String primary) {
         return ask(dialer -> LastSegment.send(dialer, spec, primary, TIMEOUT));
     }
 
-    /** Whether the cluster has tablespaces, as far as a node answers. */
+    /** Returns whether the node reports any tablespaces; false if it does not respond. */
     public static boolean tablespaces(ClusterSpec spec, String node) {
         return ask(dialer -> Tablespaces.on(dialer, spec, node, TIMEOUT));
     }
 
     /**
-     * What stands against another major version.
+     * Runs the pre-flight checks of a major upgrade on the primary.
      *
-     * @throws Trouble where the primary does not answer
+     * @throws Trouble if the primary does not respond
      */
     public static UpgradeSurvey upgrade(ClusterSpec spec, String primary) {
         return answered(
@@ -64,19 +64,22 @@ public final class NodeQuestions {
                 dialer -> UpgradeSurvey.of(dialer, spec, spec.nodeOrThrow(primary), LONG_LOOK));
     }
 
-    /** What a superuser runs before a major upgrade, for the databases that a primary has. */
+    /**
+     * Returns the script that a superuser runs before a major upgrade, with the grants for each
+     * database of the primary.
+     */
     public static String upgradeGrants(ClusterSpec spec, String primary) {
         return answered(
                 primary,
                 dialer -> UpgradeSurvey.grants(dialer, spec, spec.nodeOrThrow(primary), LONG_LOOK));
     }
 
-    /** How the side of a major upgrade that does not serve keeps up. */
+    /** Returns the replication status of the inactive side of a major upgrade. */
     static SideLook sides(ClusterSpec serving, MajorUpgrade order) {
         return ask(dialer -> SideLook.of(dialer, serving, order, TIMEOUT));
     }
 
-    /** A question that a node has to answer. */
+    /** A query that fails the command if the node does not respond. */
     @FunctionalInterface
     private interface Question<T> {
         T ask(NodeDialer dialer) throws NodeException;

@@ -3,7 +3,10 @@ package io.pgbaton.cli;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** What goes on record and is shown in one line: text that is not blank and has no line's end. */
+/**
+ * Validates option values that are recorded and later shown on one line. The text must not be blank
+ * or contain control characters such as line breaks.
+ */
 public final class OneLine implements ITypeConverter<String> {
 
     @Override

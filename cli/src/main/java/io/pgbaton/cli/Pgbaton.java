@@ -26,7 +26,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The top of the command: the options that all commands share, and what they have in common. */
+/**
+ * The top-level command. Holds the options that all subcommands share, and their common helper
+ * methods.
+ */
 @Command(
         name = "pgbaton",
         version = "pgbaton 0.1.0",
@@ -125,7 +128,7 @@ public final class Pgbaton {
             names = {"-V", "--version"},
             versionHelp = true,
             description = "Show the version and end.")
-    @SuppressWarnings("UnusedVariable") // picocli acts on it.
+    @SuppressWarnings("UnusedVariable") // picocli handles this option itself.
     private boolean version;
 
     Pgbaton(CommandServices external, PrintWriter out, PrintWriter err) {
@@ -142,7 +145,7 @@ public final class Pgbaton {
         return out;
     }
 
-    /** For progress and notes that are not the result. */
+    /** Returns standard error, for progress messages and notes that are not part of the result. */
     public PrintWriter err() {
         return err;
     }
@@ -155,7 +158,10 @@ public final class Pgbaton {
         return verbose;
     }
 
-    /** Where Kafka is, and how to get in. */
+    /**
+     * Returns the addresses of the Kafka brokers and the client settings from {@code
+     * --kafka-config}.
+     */
     public Brokers brokers() {
         Properties settings = new Properties();
         if (kafkaConfig != null) {
@@ -182,7 +188,7 @@ public final class Pgbaton {
         return monitors.stream().filter(address -> !address.isBlank()).toList();
     }
 
-    /** What each of these monitors sees. */
+    /** Queries these health-monitors and returns their observations. */
     public Map<String, MonitorReport> observations(List<String> addresses) {
         try {
             return external.observations(addresses, httpOptions.access());
@@ -191,12 +197,12 @@ public final class Pgbaton {
         }
     }
 
-    /** The cluster that was named. */
+    /** Returns the cluster that {@code --cluster} names, or null if the option is absent. */
     public @Nullable String namedCluster() {
         return cluster;
     }
 
-    /** The store; to be closed. */
+    /** Connects to etcd. The caller closes the returned store. */
     public Store store() {
         EtcdAccess access = etcdOptions.access();
         try {
@@ -209,9 +215,10 @@ public final class Pgbaton {
     }
 
     /**
-     * The cluster that was named, or the only one there is.
+     * Returns the cluster that {@code --cluster} names, or the only one in etcd.
      *
-     * @throws Trouble when there is none, or more than one to choose from, or not the one named
+     * @throws Trouble if etcd has no cluster, has several and none is named, or does not have the
+     *     named one
      */
     public String cluster(Store store) {
         List<String> known = List.copyOf(clusters(store));
@@ -242,7 +249,10 @@ public final class Pgbaton {
         return wanted == null ? known.getFirst() : wanted;
     }
 
-    /** What a coordinator has told of a cluster that etcd knows no more. */
+    /**
+     * Returns the text of the first alert in etcd. When etcd has no cluster, such an alert is a
+     * coordinator's report that etcd lost one.
+     */
     private static Optional<String> lost(Store store) {
         return store.list(Key.alertsPrefix()).entries().stream()
                 .map(entry -> store.read(entry, StandingAlert.class).value().text())

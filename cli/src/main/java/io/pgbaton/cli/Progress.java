@@ -5,8 +5,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command tells while it waits: a line for each step, and at a terminal a bar below them.
- * With {@code --json} nothing.
+ * Shows progress while a command waits: one line per step and, in a terminal, a progress bar below.
+ * Prints nothing with {@code --json}.
  */
 public final class Progress {
 
@@ -20,7 +20,7 @@ public final class Progress {
         this.top = top;
     }
 
-    /** What is done now; told once. */
+    /** Prints the current step, unless it is the same as the previous one. */
     public void step(String doing) {
         if (!top.json() && !doing.equals(told)) {
             told = doing;
@@ -31,9 +31,9 @@ public final class Progress {
     }
 
     /**
-     * How much of it is done.
+     * Updates the progress bar.
      *
-     * @param done in percent; empty: nobody can say. Asked only where a bar is shown
+     * @param done the percentage completed, or empty if unknown; called only if a bar is shown
      */
     public void percent(Supplier<Optional<Integer>> done) {
         if (!top.json() && top.external().terminal()) {
@@ -46,7 +46,7 @@ public final class Progress {
         return "  [%s%s] %3d %%".formatted("#".repeat(full), ".".repeat(WIDTH - full), percent);
     }
 
-    /** In the place of the one that is there. */
+    /** Replaces the progress bar on the current line. */
     private void draw(String next) {
         if (!next.equals(bar)) {
             String blank = next.isEmpty() ? "\r" + " ".repeat(bar.length()) : "";

@@ -2,7 +2,7 @@ package io.pgbaton.cli;
 
 import picocli.CommandLine.Option;
 
-/** Why a command is given; a mixin of those that go on record with a reason. */
+/** The {@code --reason} option, a mixin of the commands that record why they were run. */
 public final class Reason {
 
     @Option(

@@ -3,21 +3,23 @@ package io.pgbaton.cli;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A table of text: columns as wide as their widest cell, two blanks between them. */
+/**
+ * A plain-text table. Each column is as wide as its widest cell, with two spaces between columns.
+ */
 public final class Table {
 
     private final List<String> heads;
     private final List<Boolean> right;
     private final List<List<String>> rows = new ArrayList<>();
 
-    /** Columns by their heads; one that begins with {@code >} is aligned to the right. */
+    /** Creates a table with these column headings. A leading {@code >} right-aligns the column. */
     public Table(String... heads) {
         this.heads =
                 List.of(heads).stream().map(h -> h.startsWith(">") ? h.substring(1) : h).toList();
         this.right = List.of(heads).stream().map(h -> h.startsWith(">")).toList();
     }
 
-    /** One more row, with a cell for each column. */
+    /** Adds a row, which must have one cell per column. */
     public Table row(String... cells) {
         if (cells.length != heads.size()) {
             throw new IllegalArgumentException(cells.length + " cells, " + heads.size() + " heads");

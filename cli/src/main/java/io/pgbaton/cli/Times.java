@@ -6,7 +6,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Times as the commands show them: always UTC. */
+/** Formats times for command output, always in UTC. */
 public final class Times {
 
     private static final DateTimeFormatter SECONDS =
@@ -26,13 +26,13 @@ public final class Times {
         return MILLIS.format(at);
     }
 
-    /** The time with its distance from now, for example {@code ... (4m ago)}. */
+    /** Formats a past time with its age, for example {@code ... (4m ago)}. */
     public static String since(Instant at, Instant now) {
         Duration age = Duration.between(at, now);
         return seconds(at) + (age.isNegative() ? "" : " (" + span(age) + " ago)");
     }
 
-    /** A time to come with its distance, for example {@code ... (in 4m)}. */
+    /** Formats a future time with the time remaining, for example {@code ... (in 4m)}. */
     public static String until(Instant at, Instant now) {
         Duration left = Duration.between(now, at);
         return seconds(at) + (left.isNegative() ? " (over)" : " (in " + span(left) + ")");

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** From when on something is told: a time, or how far back that is. */
+/** The value of {@code events --since}: either an absolute time or a duration before now. */
 public sealed interface ToldSince {
 
-    /** The time. */
+    /** Returns the start time, given the current time. */
     Instant from(Instant now);
 
-    /** See {@link ToldSince}. */
+    /** An absolute start time. */
     record At(Instant time) implements ToldSince {
         @Override
         public Instant from(Instant now) {
@@ -19,7 +19,7 @@ public sealed interface ToldSince {
         }
     }
 
-    /** See {@link ToldSince}. */
+    /** A start time that lies the given duration before now. */
     record Back(Duration length) implements ToldSince {
         @Override
         public Instant from(Instant now) {
@@ -28,9 +28,9 @@ public sealed interface ToldSince {
     }
 
     /**
-     * Reads either.
+     * Parses a duration or an absolute time.
      *
-     * @throws IllegalArgumentException says what is wrong, and what to write
+     * @throws IllegalArgumentException if the text is neither; the message says how to correct it
      */
     static ToldSince read(String text) {
         Optional<Duration> back = Quantity.written(text);

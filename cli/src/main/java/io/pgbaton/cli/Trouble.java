@@ -1,6 +1,9 @@
 package io.pgbaton.cli;
 
-/** Ends a command with exit status 1 and one line: what, where, what to do. */
+/**
+ * An error that ends a command with exit status 1. Its one-line message says what failed, where,
+ * and what to do.
+ */
 public final class Trouble extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

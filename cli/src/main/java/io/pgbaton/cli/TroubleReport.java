@@ -8,7 +8,8 @@ import io.pgbaton.operations.orders.OrderTrouble;
 import picocli.CommandLine;
 
 /**
- * Says in one line why a command ended, and nothing of where in the code unless it is asked for.
+ * Prints the exception that ended a command as a one-line error, with a stack trace only if {@code
+ * --verbose} is given.
  */
 final class TroubleReport implements CommandLine.IExecutionExceptionHandler {
 

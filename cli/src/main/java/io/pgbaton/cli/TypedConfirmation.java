@@ -3,7 +3,10 @@ package io.pgbaton.cli;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The cluster's name, typed by a person who answers for what is lost; a mixin of such commands. */
+/**
+ * Makes the user confirm a possible data loss by typing the cluster's name, or by passing it with
+ * {@code --confirm}. A mixin of the destructive commands.
+ */
 public final class TypedConfirmation {
 
     @Option(
@@ -13,20 +16,20 @@ public final class TypedConfirmation {
     private @Nullable String confirm;
 
     /**
-     * Has it typed.
+     * Requires the user to confirm with the cluster's name.
      *
-     * @throws Trouble where it is another name, or nobody is there
+     * @throws Trouble if the name is wrong, or there is neither a terminal nor {@code --confirm}
      */
     public void require(Pgbaton top, String cluster) {
         require(top, confirm, "cluster", cluster);
     }
 
     /**
-     * Has the name of something typed.
+     * Requires the user to confirm with the name of a cluster or site.
      *
-     * @param given what {@code --confirm} says; null: it is asked for
-     * @param of what it is the name of
-     * @throws Trouble where it is another name, or nobody is there
+     * @param given the value of {@code --confirm}; null to prompt for the name
+     * @param of the kind of object that is named, such as {@code cluster}
+     * @throws Trouble if the name is wrong, or there is neither a terminal nor {@code --confirm}
      */
     public static void require(Pgbaton top, @Nullable String given, String of, String name) {
         String typed =

@@ -18,15 +18,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Times as people copy them: from PostgreSQL and its log, {@code date}, journalctl, pgbaton itself,
- * or in ISO 8601. One that could be two times is refused.
+ * Parses timestamps in the formats that users copy: those of PostgreSQL and its log, {@code date},
+ * journalctl and pgbaton itself, and ISO 8601. Ambiguous timestamps are rejected.
  */
 final class WrittenTime {
 
     private static final Pattern WEEKDAY =
             Pattern.compile("(?i)^(mon|tue|wed|thu|fri|sat|sun)[a-z]*,? ");
 
-    /** Behind the clock, or at the end. */
+    /** Matches a time zone that follows the time of day, or the year at the end of the text. */
     private static final Pattern ZONE =
             Pattern.compile(
                     "(?<clock>:[0-9]{2}([.][0-9]{1,9})?( ?[AP]M)?( [0-9]{4})?) ?"
@@ -61,9 +61,10 @@ final class WrittenTime {
     }
 
     /**
-     * Reads it.
+     * Parses a timestamp.
      *
-     * @throws IllegalArgumentException says what is wrong, and what to write
+     * @throws IllegalArgumentException if the text is invalid or ambiguous; the message says how to
+     *     correct it
      */
     static Instant read(String text) {
         String plain =
@@ -89,7 +90,7 @@ final class WrittenTime {
             try {
                 return LocalDateTime.parse(written, form);
             } catch (DateTimeException e) {
-                // It is another form, or none.
+                // Try the next format.
             }
         }
         throw new IllegalArgumentException(
@@ -117,7 +118,10 @@ final class WrittenTime {
                                         : "more than one time zone"));
     }
 
-    /** Of all places whose clocks show a time by that name then. */
+    /**
+     * Returns the distinct UTC offsets of all zones that use this abbreviation at the given local
+     * time.
+     */
     private static List<ZoneOffset> offsets(String name, LocalDateTime local) {
         return ZoneId.getAvailableZoneIds().stream()
                 .map(place -> local.atZone(ZoneId.of(place)))

@@ -1,6 +1,9 @@
 package io.pgbaton.cli;
 
-/** Ends a command with exit status 2 and one line: which words do not go together, and why. */
+/**
+ * A usage error, which ends a command with exit status 2. Its one-line message says which arguments
+ * are wrong, and why.
+ */
 public final class WrongUsage extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

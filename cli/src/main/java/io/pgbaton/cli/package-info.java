@@ -1,4 +1,4 @@
-/** The {@code pgbaton} command: what a person asks the control plane, and tells it. */
+/** The {@code pgbaton} command-line tool, with which operators inspect and manage clusters. */
 @NullMarked
 package io.pgbaton.cli;
 

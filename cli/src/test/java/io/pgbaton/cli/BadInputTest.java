@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Words that cannot be meant: told at once, with nothing written and nobody asked. */
+/**
+ * Tests that invalid arguments are reported immediately, without storing anything or contacting a
+ * server.
+ */
 class BadInputTest {
 
     private final CommandConsole console = new CommandConsole();
@@ -178,7 +181,9 @@ class BadInputTest {
         assertThat(asked.node()).isEqualTo("reports");
     }
 
-    /** Blanks part the words; _ stands for one that is a blank itself. */
+    /**
+     * Splits a command line at spaces. An underscore represents an argument that is a single space.
+     */
     private static String[] words(String line) {
         String[] words = line.split(" ");
         for (int i = 0; i < words.length; i++) {

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Runs commands over a store in memory, and keeps what they print. */
+/** Runs commands against an in-memory store and fake services, and captures their output. */
 public final class CommandConsole implements CommandServices {
 
     public static final Instant NOW = Instant.parse("2026-11-21T13:00:00Z");
@@ -53,7 +53,7 @@ public final class CommandConsole implements CommandServices {
     private final StringWriter err = new StringWriter();
     private Instant now = NOW;
 
-    /** The exit status. */
+    /** Runs a command and returns its exit status. */
     public int run(String... args) {
         return Main.commandLine(this, new PrintWriter(out, true), new PrintWriter(err, true), args)
                 .execute(args);
@@ -133,7 +133,7 @@ public final class CommandConsole implements CommandServices {
         return sides;
     }
 
-    /** Nobody listens anywhere. */
+    /** Runs the work with a dialer that refuses every connection. */
     @Override
     public <T> T withDialer(Function<NodeDialer, T> work) {
         return work.apply(

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code --json}: one document on standard output, and nothing else. */
+/** Tests that {@code --json} prints exactly one JSON document to standard output. */
 class JsonTest {
 
     private final CommandConsole console = new CommandConsole();
@@ -83,7 +83,9 @@ class JsonTest {
         assertThat(applied.path("primary").asText()).isEqualTo("pg2");
     }
 
-    /** The document that this command prints; what the commands before it printed is left out. */
+    /**
+     * Runs a command with {@code --json} and parses its output, ignoring that of earlier commands.
+     */
     private JsonNode json(String... words) {
         int before = console.out().length();
         String[] all = new String[words.length + 1];

@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.yaml.snakeyaml.Yaml;
 import picocli.CommandLine;
 
-/** What the manual tells people to type, and to write into their cluster files. */
+/** Tests that the commands and cluster files shown in the manual are valid. */
 class ManualCommandsTest {
 
-    /** A line that a page adds to a cluster file by the shell. */
+    /** Matches a shell command in the manual that appends a line to a cluster file. */
     private static final Pattern ADDED = Pattern.compile("echo '(  [^']+)' >>cluster.yaml");
 
     private static final PrintWriter NOWHERE = new PrintWriter(Writer.nullWriter());
@@ -66,7 +66,10 @@ class ManualCommandsTest {
         }
     }
 
-    /** Each page's files, and its parts of files as they look in the file before them. */
+    /**
+     * Returns the YAML files of each page. Each fragment is merged into the preceding complete
+     * file.
+     */
     static Stream<Page> pages() {
         Map<String, List<String>> files = new HashMap<>();
         Map<String, Object> example = new HashMap<>();
@@ -125,7 +128,10 @@ class ManualCommandsTest {
         return files;
     }
 
-    /** A list has more pools; anything else replaces what has its name. */
+    /**
+     * Merges a fragment into the spec: a list adds pools, and any other value replaces the key of
+     * the same name.
+     */
     private static void add(Map<String, Object> spec, Object part) {
         if (part instanceof List<?> pools) {
             List<Object> all = new ArrayList<>((List<?>) spec.get("pools"));

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
-/** What the pipelines call is there, and their jobs stand in the order that the manual says. */
+/**
+ * Tests that the scripts and commands that the CI pipelines call exist, and that the jobs run in
+ * the documented order.
+ */
 class PipelineCommandsTest {
 
     private static final Path ROOT = Path.of("..");
@@ -181,7 +184,10 @@ class PipelineCommandsTest {
         return (Map<?, ?>) Objects.requireNonNull(jobs(pipeline).get(name), name);
     }
 
-    /** GitLab has them at the top. */
+    /**
+     * Returns a pipeline's jobs, which GitLab defines at the top level and GitHub under {@code
+     * jobs}.
+     */
     private static Map<?, ?> jobs(String pipeline) throws IOException {
         Map<?, ?> file = new Yaml().load(text(pipeline));
         return file.get("jobs") instanceof Map<?, ?> jobs ? jobs : file;

@@ -54,7 +54,7 @@ class ProgressTest {
         progress.percent(Optional::empty);
     }
 
-    /** What a terminal shows in the end. */
+    /** Returns what a terminal would display after processing the carriage returns. */
     private String screen() {
         StringBuilder screen = new StringBuilder();
         for (String line : out.toString().split("\n", -1)) {

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of three with one pool, after a failover from pg1 to pg2. */
+/** Test data for a cluster with three nodes and one pool, after a failover from pg1 to pg2. */
 public final class Samples {
 
     public static final String YAML =
@@ -66,7 +66,10 @@ public final class Samples {
                 "failover from pg1: dead");
     }
 
-    /** PostgreSQL 17 serves on pg2, and 18 follows it on servers of its own. */
+    /**
+     * Returns an upgrade in which PostgreSQL 17 is active on pg2, and separate servers with version
+     * 18 replicate from it.
+     */
     public static MajorUpgrade upgrade() {
         return MajorUpgrade.begun(
                         "u1",
@@ -81,7 +84,7 @@ public final class Samples {
                 .in(MajorUpgrade.State.FOLLOWING, null);
     }
 
-    /** Before that failover. */
+    /** Returns the topology before the failover. */
     public static Topology adopted() {
         return new Topology(
                 Epoch.FIRST,
@@ -93,7 +96,9 @@ public final class Samples {
                 "adopted");
     }
 
-    /** The failover stands right before its seal, which comes after so many reads. */
+    /**
+     * Stores a failover that is about to be sealed, and seals it after the given number of reads.
+     */
     public static void sealedAfterReads(MemoryStore store, int reads) {
         store.put(Key.topology("orders"), adopted())
                 .put(Key.recovery("orders"), journal(RecoveryPhase.SEALING));

@@ -22,9 +22,9 @@ class WrittenTimeTest {
                 "2026-12-22 13:19:52+05:30",
                 "2026-12-22 13:19:52 +0530",
                 "2026-12-22 02:49:52-05",
-                "2026-12-22 07:49:52 UTC", // its log
+                "2026-12-22 07:49:52 UTC", // PostgreSQL's log
                 "2026-12-22 08:49:52 CET",
-                "Tue Dec 22 07:49:52 2026 UTC", // its DateStyle Postgres
+                "Tue Dec 22 07:49:52 2026 UTC", // DateStyle Postgres
                 "2026-12-22 07:49:52Z", // pgbaton status
                 "Tue Dec 22 07:49:52 UTC 2026", // date
                 "Tue Dec 22 07:49:52 AM UTC 2026",

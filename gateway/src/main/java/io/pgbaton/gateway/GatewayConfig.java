@@ -6,23 +6,32 @@ import io.smallrye.config.WithDefault;
 import java.util.List;
 import java.util.Optional;
 
-/** The gateway's settings. Whom it tells of alerts is declared by {@code kind: Receiver} files. */
+/**
+ * The gateway's settings. Alert receivers are configured separately, in {@code kind: Receiver}
+ * files.
+ */
 @ConfigMapping(prefix = "pgbaton")
 public interface GatewayConfig {
 
-    /** This process's name; unique among the gateways. */
+    /** Returns the name of this process, which must be unique among the gateways. */
     @WithDefault("gateway-1")
     String instance();
 
-    /** The address at which people open this gateway's page; alerts link there. */
+    /**
+     * Returns the URL at which users open this gateway's web page. Alerts link to runbooks under
+     * it.
+     */
     Optional<String> page();
 
-    /** Where etcd is. */
+    /** Returns the settings for connecting to etcd. */
     Etcd etcd();
 
-    /** See {@link #etcd}. */
+    /** The settings for connecting to etcd. */
     interface Etcd extends EtcdSettings {
-        /** {@code http://host:port} of every member, separated by commas. */
+        /**
+         * Returns the {@code http://host:port} of every etcd member, configured as a
+         * comma-separated list.
+         */
         @WithDefault("http://127.0.0.1:2379")
         List<String> endpoints();
     }

@@ -40,17 +40,20 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Wires the service: etcd and events in, API and page out. */
+/**
+ * Creates and connects the gateway's components, which read etcd and Kafka and serve the API and
+ * the web page.
+ */
 @ApplicationScoped
 public class GatewayService {
 
     private static final Logger LOG = Logger.getLogger(GatewayService.class);
     private static final int EVENTS_SHOWN = 40;
 
-    /** Some are steps, which are not shown by themselves. */
+    /** More events are read than shown, because those for individual steps are filtered out. */
     private static final int EVENTS_READ = 4 * EVENTS_SHOWN;
 
-    /** For a receiver of alerts to answer. */
+    /** How long an alert receiver may take to respond. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
     private final GatewayConfig config;
@@ -147,26 +150,26 @@ public class GatewayService {
         }
     }
 
-    /** How the clusters are. */
+    /** Returns the source of the clusters' statuses. */
     public StatusBoard board() {
         return Objects.requireNonNull(board);
     }
 
-    /** What browsers follow. */
+    /** Returns the feed of page updates that browsers subscribe to. */
     public PageFeed page() {
         return Objects.requireNonNull(page);
     }
 
-    /** Whether the store was read at least once. */
+    /** Returns whether etcd has been read at least once. */
     public boolean loaded() {
         Mirror mirrored = mirror;
         return mirrored != null && mirrored.loaded();
     }
 
     /**
-     * For answers that would be wrong before that.
+     * Checks that etcd has been read at least once, for responses that would be wrong before then.
      *
-     * @throws Problem when it was not
+     * @throws Problem with status 503 if it has not
      */
     public void requireLoaded() {
         if (!loaded()) {

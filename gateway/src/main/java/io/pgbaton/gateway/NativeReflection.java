@@ -4,7 +4,10 @@ import io.pgbaton.gateway.page.Page;
 import io.pgbaton.operations.status.Headline;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 
-/** What this service alone writes as JSON; the rest is listed in module cluster. */
+/**
+ * Registers the types that only the gateway serializes to JSON for reflection in a native image.
+ * The cluster module registers the shared ones.
+ */
 @RegisterForReflection(
         targets = {
             Page.class,

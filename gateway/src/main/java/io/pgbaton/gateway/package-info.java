@@ -1,4 +1,7 @@
-/** The service: API, console, event subscription and alert webhooks; it only reads. */
+/**
+ * The gateway service: API, web page, event stream and alert webhooks. It performs no operations on
+ * clusters.
+ */
 @NullMarked
 package io.pgbaton.gateway;
 

@@ -9,7 +9,7 @@ import io.pgbaton.operations.apply.AdoptionEnd;
 import java.time.Duration;
 import java.util.TreeMap;
 
-/** Tells a person, or with {@code --json} a program, of the adoption of a new cluster. */
+/** Prints the progress and result of a new cluster's adoption, as text or as JSON. */
 final class AdoptionOutput {
 
     private final Pgbaton top;
@@ -22,7 +22,7 @@ final class AdoptionOutput {
         this.cluster = spec.name();
     }
 
-    /** That it is waited for. */
+    /** Reports that the command is waiting for the adoption. */
     void waits() {
         if (!top.json()) {
             top.out().println("cluster " + cluster + " stored; waiting for its adoption");
@@ -31,10 +31,10 @@ final class AdoptionOutput {
     }
 
     /**
-     * How it ended; the exit status.
+     * Prints the result of the adoption and returns the exit status.
      *
-     * @param patience how long it was waited for
-     * @throws Trouble when it has not ended
+     * @param patience how long the command waited
+     * @throws Trouble if the cluster was neither adopted nor refused in that time
      */
     int end(AdoptionEnd end, Duration patience) {
         return switch (end) {

@@ -114,7 +114,7 @@ public final class ApplyCommand implements Callable<Integer> {
         this.top = top;
     }
 
-    /** All documents are read before the first is applied. */
+    /** Parses all documents of the file, and only then applies them in order. */
     @Override
     public Integer call() {
         if (offline && (dryRun || recover != null || tool != null || site != null)) {
@@ -136,7 +136,7 @@ public final class ApplyCommand implements Callable<Integer> {
                 .orElseThrow();
     }
 
-    /** What applies a document. */
+    /** Parses one document and returns the action that applies it and yields the exit status. */
     private IntSupplier read(String yaml) {
         if (DocumentKind.of(yaml) == DocumentKind.RECEIVER) {
             if (tool != null) {

@@ -4,7 +4,10 @@ import io.pgbaton.cli.Pgbaton;
 import java.util.List;
 import java.util.Map;
 
-/** Tells that a document reads, and what is not known of it without etcd and the servers. */
+/**
+ * Prints the result of {@code apply --offline}: that a document is valid, and what cannot be
+ * checked without etcd and the servers.
+ */
 final class OfflineOutput {
 
     private static final List<String> OF_CLUSTER =
@@ -24,12 +27,12 @@ final class OfflineOutput {
         this.top = top;
     }
 
-    /** The exit status. */
+    /** Reports a valid cluster document and returns the exit status. */
     int cluster(String name) {
         return tell("cluster", name, OF_CLUSTER);
     }
 
-    /** The exit status. */
+    /** Reports a valid receiver document and returns the exit status. */
     int receiver(String name) {
         return tell("receiver", name, OF_RECEIVER);
     }

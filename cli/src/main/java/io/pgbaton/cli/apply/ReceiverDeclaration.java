@@ -9,14 +9,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Declares whom the gateway tells of alerts, or changes it. */
+/** Creates or updates an alert receiver, to which the gateway sends notifications. */
 final class ReceiverDeclaration {
 
     private final Pgbaton top;
     private final boolean dryRun;
 
     /**
-     * @param dryRun only says what would come of it
+     * @param dryRun whether to report the outcome without storing anything
      */
     ReceiverDeclaration(Pgbaton top, boolean dryRun) {
         this.top = top;
@@ -24,9 +24,9 @@ final class ReceiverDeclaration {
     }
 
     /**
-     * Stores it.
+     * Stores the receiver in etcd and prints the outcome.
      *
-     * @param source what the file is called in messages
+     * @param source the file name to use in messages
      * @return the exit status
      */
     int apply(ReceiverFile file, String source, String author) {

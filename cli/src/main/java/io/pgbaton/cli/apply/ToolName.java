@@ -3,7 +3,7 @@ package io.pgbaton.cli.apply;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A tool's name, which becomes part of a key. */
+/** Validates the value of {@code --tool}, which becomes part of an etcd key. */
 final class ToolName implements ITypeConverter<String> {
 
     @Override

@@ -1,4 +1,4 @@
-/** Declares a cluster, and waits for what comes of it. */
+/** {@code pgbaton apply}: stores a cluster file or an alert receiver, and waits for the result. */
 @NullMarked
 package io.pgbaton.cli.apply;
 

@@ -6,15 +6,15 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells a DBA who declares backups what the nodes lack for them. */
+/** Warns about missing prerequisites for backups on the nodes when a cluster file is applied. */
 public final class ArchiveReport {
 
     private ArchiveReport() {}
 
     /**
-     * On standard error, for nothing is refused on account of it.
+     * Prints the warnings to standard error. They never cause the file to be rejected.
      *
-     * @param before what was declared until now
+     * @param before the previously applied cluster file, if any
      */
     public static void tell(Pgbaton top, Optional<ClusterSpec> before, ClusterSpec spec) {
         if (spec.backup() == null) {

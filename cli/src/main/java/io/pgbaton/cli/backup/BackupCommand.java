@@ -27,7 +27,7 @@ public final class BackupCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // picocli injects the spec.
     private BackupCommand() {}
 
-    /** The command with its own commands. */
+    /** Returns this command with its subcommands. */
     public static CommandLine line(Pgbaton top) {
         return new CommandLine(new BackupCommand())
                 .addSubcommand(new Now(top))

@@ -26,7 +26,7 @@ public final class DrillCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // picocli injects the spec.
     private DrillCommand() {}
 
-    /** The command with its own command. */
+    /** Returns this command with its subcommand. */
     public static CommandLine line(Pgbaton top) {
         return new CommandLine(new DrillCommand()).addSubcommand(new Now(top));
     }

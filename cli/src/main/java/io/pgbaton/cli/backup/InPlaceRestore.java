@@ -26,10 +26,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** {@code pgbaton restore --in-place}: the cluster itself goes back. */
+/** {@code pgbaton restore --in-place}: point-in-time recovery of the cluster itself. */
 record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmation confirmation) {
 
-    /** Shows what it does and what is lost, has the name typed, and follows it to its end. */
+    /**
+     * Prints the plan and the data loss, asks for confirmation, requests the restore and waits for
+     * it to end.
+     */
     int run(RestoreOrders.Wish wish) {
         ClusterSpec spec = DeclaredBackup.of(store, cluster).spec();
         RestoreOrders restores = restores();
@@ -49,7 +52,7 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
         return end(ended);
     }
 
-    /** Takes back the one that runs. */
+    /** Cancels the restore in progress. */
     int cancel(String author) {
         Restoration taken = restores().cancel(author);
         return changed(
@@ -58,7 +61,9 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
                         + (taken.discard() ? ", unless those were deleted (--discard)" : ""));
     }
 
-    /** Allows the one that runs to go on without some nodes, or without old data. */
+    /**
+     * Allows the restore in progress to continue without the given nodes, or to delete old data.
+     */
     int allow(Set<String> gone, boolean discard) {
         confirmation.require(top, cluster);
         return changed(restores().allow(gone, discard), "the restore goes on with that");
@@ -110,7 +115,7 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
             TakenBackup first = new Restore(spec, 1, _ -> {}).first(planned.until());
             return "the backup %s, %d MB".formatted(first.label(), first.size() >> 20);
         } catch (Tablespaces | NoBackup e) {
-            // Once it has begun, nobody could write until it is taken back.
+            // Fail now: once the restore has started, clients cannot write until it is canceled.
             throw e;
         } catch (BackupTrouble e) {
             return "a backup, if one leads there (this host cannot read the repository: "
@@ -119,7 +124,10 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
         }
     }
 
-    /** The moment may be a minute old; a primary that is dead has nothing more to give. */
+    /**
+     * Makes the primary archive its latest WAL, because the recovery target may be only a minute
+     * old. If the primary is down, this only prints a warning.
+     */
     private void archiveNewest(ClusterSpec spec, RestoreOrders.Wish wish) {
         Optional<String> primary =
                 store.get(Key.topology(cluster))
@@ -152,12 +160,15 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
         return good ? 0 : 1;
     }
 
-    /** The first of the new line; the scheduler takes it, and nobody waits. */
+    /**
+     * Requests the first backup of the new timeline from the backup-scheduler, without waiting for
+     * it.
+     */
     private void backup(String author) {
         try {
             new BackupRuns(store, cluster, RunKind.BACKUP, top.external().clock()).ask(author);
         } catch (OrderTrouble e) {
-            // One is under way.
+            // A backup is already in progress.
         }
     }
 }

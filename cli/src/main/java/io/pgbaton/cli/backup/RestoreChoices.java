@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code pgbaton restore} without more: what can be had, and how long it would take. */
+/**
+ * {@code pgbaton restore} without options: shows the possible recovery targets and the estimated
+ * recovery times.
+ */
 record RestoreChoices(Pgbaton top, Store store, String cluster) {
 
     private static final String HOW =
@@ -29,7 +32,7 @@ record RestoreChoices(Pgbaton top, Store store, String cluster) {
             the cluster itself:         pgbaton restore --in-place --time TIME
             --latest instead of --time: everything that was archived""";
 
-    /** Shows them; the exit status. */
+    /** Prints the backups that can be restored, and returns the exit status. */
     int show(Instant now) {
         BackupTool tool = BackupTool.of(DeclaredBackup.of(store, cluster).backup());
         tool.check();
@@ -74,14 +77,20 @@ record RestoreChoices(Pgbaton top, Store store, String cluster) {
                 .min(Comparator.naturalOrder());
     }
 
-    /** The scheduler looks for gaps all the time. */
+    /**
+     * Returns the text of the wal-missing alert, if it is firing. The backup-scheduler checks the
+     * WAL archive for gaps continuously.
+     */
     private Optional<String> missing() {
         return store.get(Key.alert(cluster, "wal-missing", cluster))
                 .map(Versioned::value)
                 .map(alert -> alert.text());
     }
 
-    /** By the last drill, which did the same. */
+    /**
+     * Estimates the time to restore a backup by scaling the last drill's duration to the backup's
+     * size.
+     */
     private String takes(TakenBackup backup, List<TakenBackup> backups) {
         BackupRun.Proof proof =
                 store.get(BackupKeys.run(cluster, RunKind.DRILL))

@@ -174,7 +174,7 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    /** Declares the cluster of a file, as etcd may be empty; its name. */
+    /** Stores the cluster file in etcd, which may be empty, and returns the cluster's name. */
     private String declared(Store store, Path path) {
         ClusterFile declared =
                 ClusterFile.read(
@@ -227,7 +227,10 @@ public final class RestoreCommand implements Callable<Integer> {
         return new Restore(spec, timeline, this::tell);
     }
 
-    /** Only sealed timelines were archived, and no more will be. */
+    /**
+     * Prepares a restore from the backups of the version before a major upgrade. Their newest
+     * timeline is the right one: only sealed timelines were archived, and no more will be.
+     */
     private Restore ofTheLeftVersion(DeclaredBackup left) {
         tell("taking the backups from before the major upgrade, which lead there");
         return new Restore(

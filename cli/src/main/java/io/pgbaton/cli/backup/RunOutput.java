@@ -6,7 +6,7 @@ import io.pgbaton.cluster.domain.RunKind;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Tells a person, or with {@code --json} a program, of a backup or a drill. */
+/** Prints the result of a backup or a drill, as text or as JSON. */
 final class RunOutput {
 
     private final Pgbaton top;
@@ -19,7 +19,7 @@ final class RunOutput {
         this.kind = kind;
     }
 
-    /** How it ended; the exit status. */
+    /** Prints the result and returns the exit status. */
     int end(BackupRun run) {
         boolean good = run.state() == BackupRun.State.DONE;
         if (top.json()) {

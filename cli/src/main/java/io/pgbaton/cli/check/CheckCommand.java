@@ -74,7 +74,10 @@ public final class CheckCommand implements Callable<Integer> {
                     "Also write a new cluster file for these servers; --cluster gives it a name.")
     private @Nullable Path write;
 
-    /** What a pipeline may put up with. */
+    /**
+     * The kinds of result that {@code --accept} can exclude from the exit status, for example in a
+     * CI pipeline.
+     */
     enum Accepted {
         WARNING,
         UNKNOWN
@@ -118,7 +121,11 @@ public final class CheckCommand implements Callable<Integer> {
         };
     }
 
-    /** {@code -h $HOST -U postgres} with an unset variable must not pass for a good result. */
+    /**
+     * Prints the help for {@code -h} without a value. Fails if there are other connection options
+     * or {@code -h} is not last, so that {@code -h $HOST -U postgres} with an unset variable cannot
+     * pass for a successful check.
+     */
     private int help() {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         command.usage(top.out());

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** What {@code pgbaton check} has found, for people. */
+/** Formats the results of {@code pgbaton check} as text. */
 final class CheckText {
 
     private static final int WIDTH = 100;
 
-    /** What no role can see from a session. */
+    /** The closing note on what the check cannot determine through SQL, whatever the role. */
     private static final String BEYOND =
             "Not checked: how clients find a new primary, what stops an old one, a failover manager's own store, whether the servers share a host or a disk, backups, and sessions that lower synchronous_commit themselves.";
 
@@ -35,7 +35,7 @@ final class CheckText {
         return String.join("\n\n", parts);
     }
 
-    /** In one line. */
+    /** Returns a one-line error message that says why no server could be queried. */
     static String of(ClusterCheck.Unseen unseen) {
         String causes =
                 unseen.causes().entrySet().stream()
@@ -98,7 +98,10 @@ final class CheckText {
         return lines.append(line.toString().stripTrailing()).toString();
     }
 
-    /** Whoever may name a database or a role must not steer the terminal of who checks. */
+    /**
+     * Replaces control characters, so that a crafted database or role name cannot send escape
+     * sequences to the user's terminal.
+     */
     static String plain(String text) {
         return text.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** The connection options and arguments of psql; a mixin. */
 final class ConnectionOptions {
 
-    /** What {@code -h} is without a value. No argument can contain this character. */
+    /** The value of {@code -h} when none is given. No argument can contain this character. */
     private static final String NO_VALUE = "\0";
 
     @Parameters(
@@ -67,7 +67,7 @@ final class ConnectionOptions {
             description = "Prompt for a password before connecting.")
     private boolean promptFirst;
 
-    /** Whether {@code -h} or {@code --host} was given without a value. */
+    /** Returns whether {@code -h} or {@code --host} was given without a value. */
     boolean lacksHost() {
         return NO_VALUE.equals(host);
     }
@@ -80,7 +80,7 @@ final class ConnectionOptions {
         return promptFirst && !neverPrompt;
     }
 
-    /** Whether any option of psql other than the host was given. */
+    /** Returns whether any connection option other than the host was given. */
     boolean hasOtherOptions() {
         return port != null || user != null || database != null || neverPrompt || promptFirst;
     }
@@ -98,7 +98,10 @@ final class ConnectionOptions {
         }
     }
 
-    /** How a single word was understood, for a user who may have meant the other. */
+    /**
+     * Returns a suffix for an error message that says whether a bare argument was taken as a host
+     * or as a database, in case the user meant the other.
+     */
     String hint() {
         if (arguments.isEmpty() || Keywords.isConnectionString(String.join(" ", arguments))) {
             return "";
@@ -111,7 +114,10 @@ final class ConnectionOptions {
                 : "";
     }
 
-    /** As in psql, a connection string in place of the database overrides the options. */
+    /**
+     * Returns the libpq parameters that the options and arguments specify. As in psql, a connection
+     * string in place of the database name overrides the options.
+     */
     private Map<String, String> keywords() {
         if (isHostList()) {
             return Map.of("host", String.join(" ", arguments).strip());
@@ -141,7 +147,10 @@ final class ConnectionOptions {
         }
     }
 
-    /** {@code check db1,db2} has named hosts since before there were options. */
+    /**
+     * Returns whether the arguments are a list of hosts, as in {@code check db1,db2}. Unlike psql,
+     * this command keeps that form for compatibility.
+     */
     private boolean isHostList() {
         String text = String.join(" ", arguments).strip();
         return Stream.of(host, port, user, database).allMatch(Objects::isNull)
@@ -150,12 +159,16 @@ final class ConnectionOptions {
                 && (arguments.size() == 1 || text.contains(","));
     }
 
-    /** The words of a connection string without quotes count as one argument. */
+    /**
+     * Returns the positional arguments, with the words of an unquoted connection string joined into
+     * one.
+     */
     private List<String> positionals() {
         if (arguments.size() < 2 || !Keywords.isConnectionString(String.join(" ", arguments))) {
             return arguments;
         }
-        // A word after a comma, an equals sign or a password continues it, and is no user name.
+        // A word after a comma, an equals sign or a password is part of the connection string, not
+        // a user name.
         boolean withUser =
                 arguments.size() == 2
                         && !arguments.getLast().matches("(?s).*[=,'].*")

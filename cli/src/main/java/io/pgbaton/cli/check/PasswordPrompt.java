@@ -41,7 +41,7 @@ final class PasswordPrompt {
         }
     }
 
-    /** Returns false if there is no terminal. */
+    /** Applies a setting to the controlling terminal. Returns false if there is no terminal. */
     private static boolean stty(String setting) {
         try {
             Process stty =

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How {@code pgbaton check} reaches Patroni's REST API; a mixin. */
+/** The options of {@code pgbaton check} for connecting to Patroni's REST API; a mixin. */
 final class PatroniOptions {
 
     @Option(

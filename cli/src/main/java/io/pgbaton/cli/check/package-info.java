@@ -1,4 +1,4 @@
-/** {@code pgbaton check}: what a failover of anybody's cluster would be like. */
+/** {@code pgbaton check}: reports what a failover of any PostgreSQL cluster would do. */
 @NullMarked
 package io.pgbaton.cli.check;
 

@@ -6,15 +6,15 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Where events come from. */
+/** The source of the events that {@code pgbaton events} prints. */
 public interface EventFeed {
 
     /**
-     * Hands on events, in the order of their topics' partitions.
+     * Passes the events of these topics to the sink, in the order of the topics' partitions.
      *
-     * @param since those that happened from then on
-     * @param follow whether to go on when the newest is reached, until the process ends
-     * @throws io.pgbaton.cli.Trouble when no broker answers
+     * @param since the time of the earliest event to read
+     * @param follow whether to wait for new events after the latest one, until the process ends
+     * @throws io.pgbaton.cli.Trouble if no broker responds
      */
     void read(Set<Topic> topics, Instant since, boolean follow, Consumer<Envelope> sink);
 }

@@ -83,7 +83,9 @@ public final class EventsCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Kafka knows no times before 1970. */
+    /**
+     * Returns the start time, but no earlier than 1970, because Kafka rejects negative timestamps.
+     */
     private Instant from() {
         Instant from = since.from(top.external().clock().instant());
         return from.isBefore(Instant.EPOCH) ? Instant.EPOCH : from;

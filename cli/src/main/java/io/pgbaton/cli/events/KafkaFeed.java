@@ -29,8 +29,9 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * Reads Kafka from a time on up to its end, all topics sorted together, and then follows. (The
- * services' follower begins at either end of a topic and never ends: neither fits a command.)
+ * Reads the events in Kafka from a given time to the present, sorted by time across all topics, and
+ * then optionally follows new ones. The services' consumer cannot be reused: it starts at the
+ * beginning or end of a topic, and never stops.
  */
 public final class KafkaFeed implements EventFeed {
 
@@ -70,7 +71,8 @@ public final class KafkaFeed implements EventFeed {
                 partitions = refreshed(consumer, topics, partitions);
             }
         } catch (OutOfMemoryError e) {
-            // Kafka's client takes the first bytes of TLS for the length of an answer (KAFKA-4493).
+            // A plaintext Kafka client misreads the first bytes of TLS as a response length
+            // (KAFKA-4493).
             throw new Trouble(
                     "Kafka at " + brokers + " speaks TLS; name a file that says so: --kafka-config",
                     e);
@@ -89,7 +91,10 @@ public final class KafkaFeed implements EventFeed {
         }
     }
 
-    /** Who follows outlives an outage of Kafka. */
+    /**
+     * Refreshes the set of partitions. Keeps the old set on a timeout, so that {@code --follow}
+     * survives a Kafka outage.
+     */
     private static Set<TopicPartition> refreshed(
             KafkaConsumer<String, byte[]> consumer,
             Set<Topic> topics,
@@ -105,7 +110,7 @@ public final class KafkaFeed implements EventFeed {
         }
     }
 
-    /** Everything up to now, in the order of time. */
+    /** Returns all events from {@code since} until now, sorted by time. */
     private static List<Envelope> history(
             KafkaConsumer<String, byte[]> consumer, Set<TopicPartition> partitions, Instant since) {
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
@@ -166,7 +171,8 @@ public final class KafkaFeed implements EventFeed {
     }
 
     /**
-     * Takes in partitions that appeared: from their beginning, the others from where they stand.
+     * Assigns the partitions. New ones are read from their beginning, and the others from their
+     * current position.
      */
     private static void resume(KafkaConsumer<String, byte[]> consumer, Set<TopicPartition> found) {
         Map<TopicPartition, Long> positions = new HashMap<>();

@@ -1,4 +1,4 @@
-/** Events from Kafka as lines or CloudEvents. */
+/** {@code pgbaton events}: prints events from Kafka as text lines or CloudEvents. */
 @NullMarked
 package io.pgbaton.cli.events;
 

@@ -9,7 +9,7 @@ import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.store.Refusal;
 import java.util.Optional;
 
-/** Tells a person, or with {@code --json} a program, of a failover that was ordered. */
+/** Prints the pre-flight report, progress and result of a forced failover, as text or as JSON. */
 final class FailoverOutput {
 
     private final Pgbaton top;
@@ -23,7 +23,9 @@ final class FailoverOutput {
         this.steps = new JournalSteps(top);
     }
 
-    /** Whether nothing that no order can relax stands against it. */
+    /**
+     * Returns whether the pre-flight checks found no blocker that {@code --force} cannot override.
+     */
     boolean could(FailoverRequest looked) {
         FailoverReport report = looked.report();
         return looked.state() == FailoverRequest.State.CHECKED
@@ -31,7 +33,7 @@ final class FailoverOutput {
                 && report.objections().isEmpty();
     }
 
-    /** What it would do, and what may be lost. */
+    /** Prints the planned failover, the state of each node and the possible data loss. */
     void report(FailoverRequest looked) {
         FailoverReport report = looked.report();
         if (report == null || top.json()) {
@@ -75,7 +77,7 @@ final class FailoverOutput {
                                 : most + " bytes");
     }
 
-    /** What is new since the last look. */
+    /** Prints the journal steps and the reason for waiting that are new since the previous call. */
     void progress(FailoverRequest running, Optional<Journal> journal, Optional<Refusal> refusal) {
         journal.filter(open -> open.epoch().equals(running.epoch())).ifPresent(steps::tell);
         refusal.filter(r -> r.epoch().equals(running.epoch()))
@@ -89,7 +91,7 @@ final class FailoverOutput {
                         });
     }
 
-    /** How it ended; the exit status. */
+    /** Prints the result and returns the exit status. */
     int end(FailoverRequest order) {
         boolean good = order.state() == FailoverRequest.State.DONE || could(order);
         if (top.json()) {

@@ -1,4 +1,4 @@
-/** Orders a failover where automation refuses. */
+/** {@code pgbaton failover --force}: forces a failover when the automatic one is refused. */
 @NullMarked
 package io.pgbaton.cli.failover;
 

@@ -91,7 +91,9 @@ public final class HistoryCommand extends ClusterCommand {
                 .toList();
     }
 
-    /** Those on record, each with its newest journal, in order. */
+    /**
+     * Returns the recorded epochs in ascending order, each with the latest version of its journal.
+     */
     private static List<EpochRecord> epochs(Store store, String cluster) {
         TreeMap<Long, EpochRecord> epochs = new TreeMap<>();
         for (Store.RawEntry entry : store.list(Key.epochsPrefix(cluster)).entries()) {

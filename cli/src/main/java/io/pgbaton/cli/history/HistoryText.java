@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Shows epochs and the steps of one. */
+/** Formats the list of epochs, and the steps of a single epoch, as text. */
 final class HistoryText {
 
     private HistoryText() {}
@@ -118,7 +118,10 @@ final class HistoryText {
         };
     }
 
-    /** Who had the write role when the epoch ended; {@code -} when nobody got it. */
+    /**
+     * Returns the node that the epoch made or tried to make the primary, or {@code -} if there was
+     * none.
+     */
     private static String to(EpochRecord epoch) {
         Journal journal = epoch.journal();
         if (epoch.outcome() == EpochRecord.Outcome.READOPTED && journal != null) {

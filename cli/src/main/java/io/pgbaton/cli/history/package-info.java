@@ -1,4 +1,4 @@
-/** The recoveries of a cluster and their steps. */
+/** {@code pgbaton history}: lists a cluster's failovers and switchovers, and their steps. */
 @NullMarked
 package io.pgbaton.cli.history;
 

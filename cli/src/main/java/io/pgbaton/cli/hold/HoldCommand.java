@@ -29,7 +29,10 @@ import picocli.CommandLine.Option;
         })
 public final class HoldCommand extends ClusterCommand {
 
-    /** What is to last longer is held until it is released. */
+    /**
+     * The maximum of {@code --for}. For a longer hold, the user omits the option and releases the
+     * hold manually.
+     */
     private static final Duration LONGEST = Duration.ofDays(365);
 
     @Option(

@@ -1,4 +1,4 @@
-/** Keeps pgbaton from beginning a recovery, and lets it again. */
+/** {@code pgbaton hold} and {@code release}: suspend and resume automatic failover. */
 @NullMarked
 package io.pgbaton.cli.hold;
 

@@ -19,7 +19,7 @@ public final class KeysCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // picocli injects the spec.
     private KeysCommand() {}
 
-    /** The command with its own commands. */
+    /** Returns this command with its subcommands. */
     public static CommandLine line(Pgbaton top) {
         return new CommandLine(new KeysCommand())
                 .addSubcommand(new SaveCommand(top))

@@ -4,8 +4,8 @@ import io.pgbaton.cluster.store.Key;
 import java.util.regex.Pattern;
 
 /**
- * Which keys are worth saving: what people have declared, and what was decided. Not those that are
- * bound to a running process, nor what is found out anew.
+ * Selects the etcd keys that {@code keys save} includes: the configuration and the recorded
+ * decisions. Keys that are tied to a running process or that the services recompute are excluded.
  */
 final class KeysToSave {
 

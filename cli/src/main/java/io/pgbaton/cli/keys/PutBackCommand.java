@@ -34,7 +34,9 @@ import picocli.CommandLine.Parameters;
         })
 final class PutBackCommand implements Callable<Integer> {
 
-    /** etcd takes 128 changes in a transaction where it is not told otherwise. */
+    /**
+     * The number of keys per transaction. By default, etcd allows at most 128 operations in one.
+     */
     private static final int AT_ONCE = 100;
 
     private final Pgbaton top;
@@ -81,7 +83,10 @@ final class PutBackCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Those that are led by what is put back; where Patroni leads, its own keys count. */
+    /**
+     * Returns the saved clusters whose failovers depend on the restored keys. Patroni clusters are
+     * excluded, because Patroni's own keys are authoritative.
+     */
     private static TreeSet<String> clusters(SavedKeys keys) {
         TreeSet<String> clusters = new TreeSet<>();
         for (String path : keys.values().keySet()) {
@@ -108,7 +113,10 @@ final class PutBackCommand implements Callable<Integer> {
         }
     }
 
-    /** First of all that they are put back: whoever reads the rest knows it. */
+    /**
+     * Returns the changes to write. The {@code put-back} flags come first, so that any reader of
+     * the restored keys knows that they may be outdated.
+     */
     private List<Change<?>> changes(
             SavedKeys keys, TreeSet<String> clusters, Map<String, Long> there) {
         Instant now = top.external().clock().instant();
@@ -118,7 +126,8 @@ final class PutBackCommand implements Callable<Integer> {
             changes.add(change(key, new PutBack(author.name(), now, keys.saved()), there));
             Long decided = there.get(Key.decider(cluster).path());
             if (decided != null) {
-                // Whoever decides goes by what he has read before: another term begins.
+                // The decider acts on state that it read earlier. Deleting its key starts a new
+                // term.
                 changes.add(new Change<>(Key.decider(cluster), decided, null, 0));
             }
         }

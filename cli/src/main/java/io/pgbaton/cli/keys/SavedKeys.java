@@ -19,15 +19,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A file of keys: the format's name, when it was written, and each value by its path.
+ * The content of a file written by {@code keys save}: a format name, the time of saving, and the
+ * etcd values.
  *
- * @param values by path
+ * @param values the values by key path
  */
 record SavedKeys(Instant saved, SortedMap<String, JsonNode> values) {
 
     private static final String FORMAT = "pgbaton-keys-1";
 
-    /** Those of a store that last. */
+    /** Returns the entries that {@link KeysToSave} selects. */
     static SavedKeys of(List<Store.RawEntry> entries, Instant now) {
         SortedMap<String, JsonNode> values = new TreeMap<>();
         entries.stream()
@@ -36,7 +37,7 @@ record SavedKeys(Instant saved, SortedMap<String, JsonNode> values) {
         return new SavedKeys(now, values);
     }
 
-    /** Writes a new file that nobody else may read. */
+    /** Writes the keys to a new file that only its owner can read. */
     void write(Path file) {
         ObjectNode root = Json.mapper().createObjectNode();
         root.put("format", FORMAT).put("saved", saved.toString());
@@ -54,7 +55,7 @@ record SavedKeys(Instant saved, SortedMap<String, JsonNode> values) {
         }
     }
 
-    /** Reads a file; all of it is checked before anything is done. */
+    /** Reads a file and validates all of it, so that nothing is restored from an invalid file. */
     static SavedKeys read(Path file) {
         JsonNode root;
         try {

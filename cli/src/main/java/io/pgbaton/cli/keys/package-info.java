@@ -1,4 +1,4 @@
-/** Saves pgbaton's own keys of etcd to a file, and puts them back. */
+/** {@code pgbaton keys}: saves pgbaton's etcd keys to a file, and restores them. */
 @NullMarked
 package io.pgbaton.cli.keys;
 

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a {@code postgresql.auto.conf}, as {@code ALTER SYSTEM} writes them: {@code name
- * = 'value'}, quotes and backslashes doubled (PostgreSQL, guc.c, write_auto_conf_file). Where a
- * person has edited it, numbers and words may stand without quotes (guc-file.l).
+ * The settings of a {@code postgresql.auto.conf}, in the format that {@code ALTER SYSTEM} writes:
+ * {@code name = 'value'}, with quotes and backslashes doubled (PostgreSQL, guc.c,
+ * write_auto_conf_file). In a manually edited file, numbers and words may be unquoted (guc-file.l).
  *
- * <p>Its values are in the encoding of whichever database they were set in. So each character here
- * is a byte of the file.
+ * <p>Each value is in the encoding of the database in which it was set. This class therefore
+ * represents each byte of the file as one character.
  */
 final class AutoConf {
 
@@ -41,7 +41,7 @@ final class AutoConf {
         return parse(Files.readString(file, StandardCharsets.ISO_8859_1));
     }
 
-    /** Reads; of a name that stands twice the last counts. */
+    /** Parses the text of a file. If a setting occurs twice, the last value wins. */
     static AutoConf parse(String text) {
         AutoConf conf = new AutoConf();
         for (String line : text.lines().toList()) {
@@ -55,8 +55,9 @@ final class AutoConf {
     }
 
     /**
-     * These settings for a standby of the source: those that pgbaton manages are the source's, all
-     * others the node's. Where a recovery was once to stop holds for nobody that follows.
+     * Returns this node's settings for use as a standby of the source. The settings that pgbaton
+     * manages come from the source, and all others from this node. Recovery targets are dropped,
+     * because a standby must not stop replaying.
      */
     AutoConf standbyOf(AutoConf source) {
         AutoConf standby = new AutoConf();
@@ -88,17 +89,17 @@ final class AutoConf {
         settings.put(name, value);
     }
 
-    /** Sets a text of ours, which is to stand there in UTF-8. */
+    /** Sets a value from an ordinary Java string, which is written to the file in UTF-8. */
     void setText(String name, String value) {
         set(name, new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
     }
 
-    /** The file's content. */
+    /** Returns the bytes to write to the file. */
     byte[] content() {
         return text().getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** The file's text. */
+    /** Returns the file's content, with one character per byte. */
     String text() {
         StringBuilder text =
                 new StringBuilder(

@@ -21,30 +21,37 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** PostgreSQL's own programs, run to their end; what they say goes to standard error. */
+/**
+ * Runs PostgreSQL's programs, such as {@code pg_rewind} and {@code pg_basebackup}, and waits for
+ * them. Output that is meant for the user goes to this process's standard output.
+ */
 final class Binaries {
 
     private static final int BACKUPS = 3;
 
-    /** As pg_basebackup counts in every language: {@code 123/456 kB (26%), 0/1 tablespace}. */
+    /**
+     * Matches pg_basebackup's progress line in any locale: {@code 123/456 kB (26%), 0/1
+     * tablespace}.
+     */
     private static final Pattern COPIED = Pattern.compile("\\s*\\d+/\\d+ .*\\((\\d+)%\\).*");
 
-    /** What it said in the end is there soon after it. */
+    /** How long to wait for the remaining output of pg_basebackup after it has exited. */
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
     private final @Nullable Path folder;
     private volatile @Nullable Integer copied;
 
     /**
-     * @param folder where they are; null: on the PATH
+     * @param folder the directory of the programs; null to find them on the PATH
      */
     Binaries(@Nullable Path folder) {
         this.folder = folder;
     }
 
     /**
-     * Makes a log that forked a prefix of the source's again. It ends an unclean shutdown by
-     * single-user recovery first.
+     * Runs {@code pg_rewind} to remove the WAL that diverges from the source's, and returns whether
+     * it succeeded. After an unclean shutdown, {@code pg_rewind} first runs crash recovery in
+     * single-user mode.
      */
     boolean rewind(Path work, ClusterSpec.Node source, ClusterSpec spec) {
         return run(
@@ -57,8 +64,8 @@ final class Binaries {
     }
 
     /**
-     * Whether the source lets itself be copied from: it answers, and takes the replication role's
-     * logins, of both kinds.
+     * Returns whether the source accepts both ordinary and replication connections from the
+     * replication role, as needed to rewind to it or clone it.
      */
     boolean lets(ClusterSpec.Node source, ClusterSpec spec) {
         String connection = connection(spec, source);
@@ -71,7 +78,7 @@ final class Binaries {
                 && system(source, spec).isPresent();
     }
 
-    /** The source's system identifier; empty where it does not let itself be copied from. */
+    /** Returns the source's system identifier, or empty if a replication connection to it fails. */
     Optional<String> system(ClusterSpec.Node source, ClusterSpec spec) {
         List<String> words =
                 List.of(
@@ -85,8 +92,8 @@ final class Binaries {
     }
 
     /**
-     * What a node answers the replication role, columns apart by {@code |}; empty where it does
-     * not.
+     * Runs a query on a node as the replication role. Returns the output with columns separated by
+     * {@code |}, or empty on failure.
      */
     Optional<String> select(String sql, ClusterSpec.Node node, ClusterSpec spec) {
         return output(
@@ -100,8 +107,8 @@ final class Binaries {
     }
 
     /**
-     * Copies data with all that links in them lead to, and has that on the disk; without taking
-     * room where the file system can.
+     * Copies a data directory, following symbolic links, and syncs the copy to disk. Uses reflinks
+     * to save space if the file system supports them.
      */
     boolean copy(Path data, Path to) {
         return run(
@@ -117,8 +124,9 @@ final class Binaries {
     }
 
     /**
-     * Has the source keep WAL for a standby from now on, whatever it kept before. A slot that is
-     * lost stays so, and would be of no use to the copy either.
+     * Drops and recreates a standby's replication slot on the source, which then retains WAL from
+     * now on. The old slot may be invalidated ({@code lost}), which is permanent and would make it
+     * useless for the new clone too.
      */
     void renewSlot(String slot, ClusterSpec.Node source, ClusterSpec spec) {
         quietly(
@@ -131,8 +139,9 @@ final class Binaries {
     }
 
     /**
-     * A fresh copy of the source; what was on the other disks is deleted. It is tried again, since
-     * the source may have been restarted meanwhile.
+     * Takes a base backup of the source, after deleting this node's files in its tablespaces and
+     * WAL directory. Retries on failure, because the source may have been restarted. Returns
+     * whether it succeeded.
      */
     boolean baseBackup(Path work, Volumes volumes, ClusterSpec.Node source, ClusterSpec spec) {
         List<String> words =
@@ -155,7 +164,8 @@ final class Binaries {
     }
 
     /**
-     * How much of the running base backup is there, in percent; null: none runs, or nobody knows.
+     * Returns the progress of the running base backup in percent, or null if none is running or its
+     * progress is unknown.
      */
     @Nullable Integer copied() {
         return copied;
@@ -175,7 +185,10 @@ final class Binaries {
         }
     }
 
-    /** What it says is passed on, but for how far it is. */
+    /**
+     * Forwards pg_basebackup's output, except for the progress lines, which update {@link
+     * #copied()}.
+     */
     private void listen(Process process) {
         try (BufferedReader lines = process.inputReader()) {
             lines.lines()
@@ -189,14 +202,14 @@ final class Binaries {
                                 }
                             });
         } catch (IOException | UncheckedIOException e) {
-            // It was ended.
+            // The process was terminated.
         }
     }
 
     /**
-     * Counts what a log has from a position on; empty where it cannot be read. The segments are
-     * named: otherwise {@code pg_waldump} asks any of them for their size, and gives up where that
-     * one was made ahead and is still empty.
+     * Counts the WAL bytes and commits from a position on, or returns empty if the WAL cannot be
+     * read. The segments are passed by name. Otherwise {@code pg_waldump} reads the segment size
+     * from an arbitrary one, and fails if that one is preallocated and still empty.
      */
     Optional<Rejoin.Lost> lost(WalFolder wal, int timeline, Lsn from) {
         Optional<String> first = wal.segment(timeline, from);
@@ -224,7 +237,10 @@ final class Binaries {
         }
     }
 
-    /** What a configuration file that lies elsewhere sets; empty where it cannot be read. */
+    /**
+     * Returns a setting's value according to the given configuration file, which may be outside the
+     * data directory. Returns an empty string if it cannot be read.
+     */
     String setting(String name, Path data, Path configuration) {
         List<String> words =
                 List.of(
@@ -239,9 +255,9 @@ final class Binaries {
     }
 
     /**
-     * What the control file of a server that does not run says.
+     * Reads the control file of a stopped server.
      *
-     * @throws Trouble where it cannot be read
+     * @throws Trouble if it cannot be read
      */
     ControlFile control(Path data) {
         return readable(data)
@@ -254,8 +270,8 @@ final class Binaries {
     }
 
     /**
-     * What the control file of a server that does not run says; empty where a crash has left none
-     * that reads.
+     * Reads the control file of a stopped server, or returns empty if a crash has left it
+     * unreadable.
      */
     Optional<ControlFile> readable(Path data) {
         return output(List.of(program("pg_controldata"), "--pgdata=" + data))
@@ -289,7 +305,7 @@ final class Binaries {
         return run(words, ProcessBuilder.Redirect.INHERIT);
     }
 
-    /** For a question that is asked again and again. */
+    /** Runs a program and discards its output, for commands that are retried repeatedly. */
     private static boolean quietly(List<String> words) {
         return run(words, ProcessBuilder.Redirect.DISCARD);
     }
@@ -321,7 +337,7 @@ final class Binaries {
         }
     }
 
-    /** What a program printed, in English; empty where it failed. */
+    /** Runs a program in the C locale and returns its standard output, or empty if it failed. */
     private static Optional<String> output(List<String> words) {
         ProcessBuilder builder =
                 new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD);

@@ -7,20 +7,20 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * What {@code pg_controldata} says of a data directory, in English.
+ * The state of a data directory, parsed from the English output of {@code pg_controldata}.
  *
- * @param system the "Database system identifier", which each copy of a database has
+ * @param system the "Database system identifier", which all copies of a database cluster share
  * @param state the "Database cluster state"
- * @param limits what a standby's settings must not be below, by the settings' names
- * @param timeline the newest that a start goes on with: the latest checkpoint's, or that of the
- *     minimum recovery ending location
+ * @param limits the settings that a standby must have at least as high as its primary, by name
+ * @param timeline the timeline on which a start would continue: the higher of those of the latest
+ *     checkpoint and of the minimum recovery ending location
  * @param applied how far WAL may have reached the data files of a standby: the greater of the
  *     latest checkpoint's location and the minimum recovery ending location
  */
 record ControlFile(
         String system, String state, Map<String, Integer> limits, int timeline, Lsn applied) {
 
-    /** As the file calls them, and the settings. */
+    /** Maps the labels in the output of {@code pg_controldata} to the names of the settings. */
     private static final Map<String, String> LIMITS =
             Map.of(
                     "max_connections setting", "max_connections",
@@ -53,7 +53,8 @@ record ControlFile(
     }
 
     /**
-     * This file with the limits that the next start will use in place of those of the last run.
+     * Returns a copy with the limits that the next start will use, instead of those of the last
+     * run.
      *
      * @param configured a setting's value in the configuration files; empty if it is unknown
      */
@@ -68,8 +69,8 @@ record ControlFile(
     }
 
     /**
-     * What a node with these settings needs more of, to follow a server with those: a standby does
-     * not start with less than its primary has (PostgreSQL, "Hot Standby").
+     * Returns the settings that this node must raise to replicate from the source. A standby does
+     * not start with lower limits than its primary (PostgreSQL, "Hot Standby").
      */
     List<DataDirectory.Setting> raisedFor(ControlFile source) {
         return source.limits().entrySet().stream()

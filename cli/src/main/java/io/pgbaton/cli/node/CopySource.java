@@ -17,9 +17,9 @@ final class CopySource {
     private CopySource() {}
 
     /**
-     * Returns why the server at the source's address must not be copied; empty if it may.
+     * Returns why the server at the source's address must not be copied, or empty if it may be.
      *
-     * @param known null if servers are not identified
+     * @param known the identified servers; null if servers are not identified
      */
     static Optional<String> objection(
             @Nullable KnownServers known, String source, Binaries binaries) {

@@ -23,10 +23,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A data directory that is renamed away while it is worked on: rewind and base backup bring the
- * source's settings, promise included, and take {@code standby.signal} away, so that what is
- * half-done would start as a second primary [T11]. Promise and configuration files are kept beside
- * it meanwhile (I12).
+ * A node's data directory, with the operations that replace, restore or delete it.
+ *
+ * <p>The directory is moved aside while it is modified. A rewind or base backup brings the source's
+ * settings, including its promise, and removes {@code standby.signal}, so a half-finished directory
+ * would start as a second primary [T11]. Meanwhile the node's promise and configuration files are
+ * saved in a separate directory (I12).
  */
 final class DataDirectory {
 
@@ -61,7 +63,10 @@ final class DataDirectory {
         this.made = relocation.of("made");
     }
 
-    /** From now on it is a node's: no restore may take it for a copy that it can replace. */
+    /**
+     * Removes the mark of a restored copy, so that {@code restore --to} can no longer overwrite
+     * this directory, which now belongs to a node.
+     */
     void claim() {
         try {
             CopyMark.remove(data);
@@ -71,10 +76,10 @@ final class DataDirectory {
     }
 
     /**
-     * Lets a data directory pass, and the place for one: what is there is replaced, so it must be
-     * PostgreSQL's.
+     * Checks that the path is a PostgreSQL data directory, or an empty or missing directory that
+     * can become one. Its contents may be replaced, so they must be PostgreSQL's.
      *
-     * @throws Trouble when it is anything else
+     * @throws Trouble if the path is anything else
      */
     void check() {
         if (!Files.isDirectory(parent)) {
@@ -104,18 +109,19 @@ final class DataDirectory {
     }
 
     /**
-     * For the one run that works on it; empty while another does. Two at a time, say a supervisor's
-     * and that of {@code restart.command}, would take each other's data away.
+     * Takes the data directory's lock, or returns empty if another run holds it. Two concurrent
+     * runs, such as a supervisor's and that of {@code restart.command}, would move each other's
+     * data away.
      */
     Optional<DataDirectoryLock> lock() {
         return DataDirectoryLock.take(relocation.of("lock"));
     }
 
     /**
-     * Does something to it, unless another run does.
+     * Runs the action while holding the data directory's lock.
      *
-     * @param tell told where another does
-     * @return what the work says; false where it is not done
+     * @param tell receives a message if another run holds the lock
+     * @return the action's result; false if another run holds the lock
      */
     boolean alone(Consumer<String> tell, BooleanSupplier work) {
         Optional<DataDirectoryLock> lock = lock();
@@ -129,9 +135,9 @@ final class DataDirectory {
     }
 
     /**
-     * Refuses to go on where a server runs on it.
+     * Checks that no server is running on the data directory.
      *
-     * @throws Trouble then
+     * @throws Trouble if one is running
      */
     void requireStopped() {
         if (running()) {
@@ -139,34 +145,40 @@ final class DataDirectory {
         }
     }
 
-    /** Where the server has its data. */
+    /** Returns the path at which the server expects its data directory. */
     Path data() {
         return data;
     }
 
-    /** The other disks that it leads to, once it was taken away. */
+    /** Returns the external tablespace and WAL directories that {@link #takeAway} recorded. */
     Volumes volumes() {
         return Volumes.read(kept.resolve(VOLUMES));
     }
 
-    /** Where it is worked on. */
+    /** Returns the path to which the data directory is moved while it is modified. */
     Path work() {
         return work;
     }
 
-    /** Where a copy is taken while the data that are there stay as they are; empty. */
+    /**
+     * Deletes the staging directory and returns its path. A new copy is created there while the
+     * existing data stays untouched.
+     */
     Path copy() {
         delete(copy);
         return copy;
     }
 
-    /** Where other data are made out of the copy, which is used up by it; empty. */
+    /**
+     * Deletes the directory for the output of {@code pg_upgrade} and returns its path. Creating
+     * that output consumes the staged copy.
+     */
     Path made() {
         delete(made);
         return made;
     }
 
-    /** Has what was made there take the place of the copy. */
+    /** Deletes the staged copy and renames the directory {@link #made} to take its place. */
     void madeOfCopy() {
         delete(copy);
         try {
@@ -177,7 +189,10 @@ final class DataDirectory {
         }
     }
 
-    /** Deletes the data, and all that earlier runs have left beside them. */
+    /**
+     * Deletes the data directory, and the working directories and saved data that earlier runs left
+     * next to it, except those of {@link #keptOf}.
+     */
     void remove() {
         requireStopped();
         takeAway();
@@ -186,19 +201,24 @@ final class DataDirectory {
         }
     }
 
-    /** Where a copy stays of what the node had before it followed this epoch of the other site. */
+    /**
+     * Returns the path for a copy of the data that the node had before it followed this epoch of
+     * the other site.
+     */
     Path keptOf(Epoch epoch) {
         return relocation.of("kept-" + epoch);
     }
 
-    /** Where the data stand that a copy has taken the place of. */
+    /** Returns the path at which the old data is kept after a copy has replaced it. */
     Path before() {
         return before;
     }
 
     /**
-     * Has the copy, which is complete, take the place of the data. Those stay in {@link #before}:
-     * they may be the last that have what was acknowledged. An earlier run's stay there.
+     * Replaces the data with the completed staged copy, which is left in {@link #work} until it is
+     * put back. The old data is kept in {@link #before}, because it may be the last copy of
+     * acknowledged commits. If an earlier run's data is already there, that is kept, and the
+     * replaced data is deleted.
      */
     void exchange() {
         takeAway();
@@ -216,15 +236,19 @@ final class DataDirectory {
         }
     }
 
-    /** Whether its data stand beside it, and none in their place: an exchange stopped half-way. */
+    /**
+     * Returns whether an {@link #exchange} was interrupted: the old data is in {@link #before}, and
+     * no data directory is in place.
+     */
     boolean exchanged() {
         return relocation.away() && Files.exists(before);
     }
 
     /**
-     * Has the data that a copy has taken the place of be there again; the copy is deleted.
+     * Moves the old data from {@link #before} back into place, and deletes the copy that had
+     * replaced it.
      *
-     * @throws Trouble where they were deleted
+     * @throws Trouble if the old data was deleted
      */
     void putBefore() {
         if (!Files.exists(before)) {
@@ -251,20 +275,24 @@ final class DataDirectory {
         delete(copy);
     }
 
-    /** How many bytes a copy may take beside the data. */
+    /** Returns the free space for a copy next to the data directory, in bytes. */
     long room() {
         return parent.toFile().getUsableSpace();
     }
 
     /**
-     * Deletes the data, where there is no room for others beside them; what is the node's stays.
+     * Deletes the data to make space for its replacement. The node's own files, settings and
+     * promise are kept.
      */
     void discard() {
         takeAway();
         delete(work);
     }
 
-    /** Has older data that stand in {@link #before} stand beside them, under another name. */
+    /**
+     * Renames an existing {@link #before} directory with a numeric suffix, so that it survives the
+     * next exchange.
+     */
     void keepEarlier() {
         for (int i = 1; Files.exists(before); i++) {
             Path free = before.resolveSibling(before.getFileName() + "-" + i);
@@ -278,12 +306,15 @@ final class DataDirectory {
         }
     }
 
-    /** Where a copy is, or a part of one, that a run stopped with. */
+    /**
+     * Returns the path of the staging directory, without deleting a complete or partial copy that
+     * is in it.
+     */
     Path begunCopy() {
         return copy;
     }
 
-    /** With all that is in it; what is not there is left so. */
+    /** Deletes a directory recursively, if it exists. */
     static void delete(Path folder) {
         if (!Files.exists(folder)) {
             return;
@@ -297,12 +328,15 @@ final class DataDirectory {
         }
     }
 
-    /** Whether an earlier run stopped half-way. */
+    /** Returns whether an earlier run was interrupted while the data directory was moved aside. */
     boolean halfDone() {
         return relocation.away() && (Files.exists(work) || Files.exists(kept));
     }
 
-    /** Of a directory that is half done: where what there is stands. */
+    /**
+     * Returns the error message for an interrupted run, which lists the directories that contain
+     * data.
+     */
     String told() {
         List<String> there =
                 Stream.of(work, before, copy).filter(Files::exists).map(Path::toString).toList();
@@ -310,23 +344,26 @@ final class DataDirectory {
         return trouble + ". Start none of them by hand; run this again once a primary is sealed";
     }
 
-    /** Whether it would start as a standby. */
+    /** Returns whether the data directory has {@code standby.signal}. */
     boolean standby() {
         return Files.exists(data.resolve("standby.signal"));
     }
 
-    /** Has it start as a standby. */
+    /** Creates {@code standby.signal}, so that the server starts as a standby. */
     void signal() throws IOException {
         write(data.resolve("standby.signal"), new byte[0]);
         sync(data);
     }
 
-    /** Whether there is nothing that a server could start with, nor a run's work to go on with. */
+    /** Returns whether there is neither a database nor an interrupted run to resume. */
     boolean empty() {
         return !halfDone() && !Files.exists(data.resolve("PG_VERSION"));
     }
 
-    /** Whether a server runs on it, as far as its lock file says. */
+    /**
+     * Returns whether the process named in {@code postmaster.pid} is running on this data
+     * directory.
+     */
     boolean running() {
         try {
             String pid =
@@ -343,8 +380,9 @@ final class DataDirectory {
     }
 
     /**
-     * A postmaster's working directory is its data directory. Process numbers come round again, in
-     * a container at each start, so any process may have the one that a killed server left.
+     * Returns whether a process has the data directory as its working directory, as a postmaster
+     * does. Process IDs are reused, in a container at every start, so an unrelated process may have
+     * the ID that a killed server left behind.
      */
     private boolean worksHere(long pid) {
         Path directory = Path.of("/proc", Long.toString(pid), "cwd");
@@ -353,12 +391,16 @@ final class DataDirectory {
         } catch (NoSuchFileException e) {
             return false;
         } catch (IOException e) {
-            // Another user's: who cannot look takes it for a server.
+            // The process belongs to another user and cannot be inspected, so assume that it is a
+            // server.
             return true;
         }
     }
 
-    /** The highest promise that the node, or an earlier run, has on record. */
+    /**
+     * Returns the higher of the promise in the data directory and the one that an earlier run
+     * saved.
+     */
     Promise promise() {
         Promise promise = Promise.NONE;
         for (Path folder : List.of(data, kept)) {
@@ -367,17 +409,26 @@ final class DataDirectory {
         return promise;
     }
 
-    /** What the copy promises that has taken the place of the data, and is not put back yet. */
+    /**
+     * Returns the promise of the copy that {@link #exchange} moved to {@link #work}, before it is
+     * put back.
+     */
     Promise exchangedPromise() {
         return promiseIn(work);
     }
 
-    /** The order that has made its data, or those that they were copied from; empty: none has. */
+    /**
+     * Returns the ID of the restore request that produced this data or the data that it was cloned
+     * from; an empty string if there is none.
+     */
     String restored() {
         return Objects.requireNonNullElse(autoConf(data).get(Restoration.SETTING), "");
     }
 
-    /** The order that has upgraded its data, or those that they were copied from; empty: none. */
+    /**
+     * Returns the ID of the major upgrade that produced this data or the data that it was cloned
+     * from; an empty string if there is none.
+     */
     String upgraded() {
         return Objects.requireNonNullElse(autoConf(data).get(MajorUpgrade.SETTING), "");
     }
@@ -397,9 +448,10 @@ final class DataDirectory {
     }
 
     /**
-     * Keeps what must survive, then renames the directory away.
+     * Saves the node's own files, settings and volume paths, then moves the data directory to
+     * {@link #work}.
      *
-     * @throws Trouble when a server has been started on it meanwhile
+     * @throws Trouble if a server has been started on it in the meantime
      */
     void takeAway() {
         try {
@@ -428,17 +480,19 @@ final class DataDirectory {
     }
 
     /**
-     * Puts it back as a standby: its own files and settings, the promise that is the higher of its
-     * own and the source's, these settings, and the signal file.
+     * Moves the data from {@link #work} back into place as a standby. It gets the node's own files
+     * and settings, the higher of the node's and the source's promise, the given settings, and
+     * {@code standby.signal}.
      */
     void putBack(List<Setting> settings) {
         putBack(settings, true, Promise.NONE);
     }
 
     /**
-     * Puts it back with its own files and settings, and with these, as a standby or as a primary.
+     * Moves the data from {@link #work} back into place as a standby or a primary, with the node's
+     * own files and settings and the given settings.
      *
-     * @param least what it promises at least, however low its own promise and the source's are
+     * @param least the minimum promise to write, even if the node's and the source's are lower
      */
     void putBack(List<Setting> settings, boolean standby, Promise least) {
         try {

@@ -10,8 +10,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * Held by the one run that works on a data directory. The kernel takes it back when that process
- * ends, however it does. Its file stays: whoever deleted it could leave two with a lock.
+ * An exclusive file lock, held by the run that modifies a data directory. The kernel releases it
+ * when the process ends for any reason. The lock file is never deleted, because that could let two
+ * runs hold a lock at once.
  */
 final class DataDirectoryLock implements AutoCloseable {
 
@@ -21,7 +22,7 @@ final class DataDirectoryLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Takes it; empty while another has it. */
+    /** Takes the lock, or returns empty if another run holds it. */
     static Optional<DataDirectoryLock> take(Path file) {
         try {
             FileChannel channel =

@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Whose a data directory is. PostgreSQL's programs refuse root, and what root writes there the
- * server cannot read; but Debian's unit starts what is before the server as root.
+ * The user and group that own a data directory. Debian's systemd unit runs {@code ExecStartPre}
+ * commands as root, but PostgreSQL's programs refuse to run as root, and the server cannot read
+ * files that root creates. The command therefore switches to this owner.
  */
 record DataOwner(int user, int group) {
 
-    /** The owner of a data directory, or of the folder that it is to be made in. */
+    /**
+     * Returns the owner of a data directory, or of its parent if the directory does not exist yet.
+     */
     static DataOwner of(Path data) {
         Path parent = data.getParent();
         Path there = Files.exists(data) || parent == null ? data : parent;
@@ -28,7 +31,10 @@ record DataOwner(int user, int group) {
         }
     }
 
-    /** Runs this process' command again as the owner, where it is root's and the data are not. */
+    /**
+     * Runs this process's command line again as the owner and returns its exit status. Does nothing
+     * and returns empty unless this process runs as root and the data belongs to another user.
+     */
     OptionalInt runAgain() {
         try {
             if (user == 0 || !Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)) {
@@ -45,7 +51,7 @@ record DataOwner(int user, int group) {
             String own = Files.readString(Path.of("/proc/self/cmdline"), StandardCharsets.UTF_8);
             words.addAll(List.of(own.split("\0")));
             ProcessBuilder again = new ProcessBuilder(words).inheritIO();
-            // libpq looks for certificates there, and fails where it may not look.
+            // libpq searches HOME for certificates, and fails if it cannot read that directory.
             again.environment().remove("HOME");
             return OptionalInt.of(again.start().waitFor());
         } catch (IOException e) {

@@ -13,14 +13,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where a data directory is while it is worked on: beside its place, so that no server finds it
- * [T11]. One that is a mount point cannot be renamed, and a copy in the place of a link would be on
- * another disk: what is in such a one moves into a folder of it, its {@code PG_VERSION} first and
- * back last, without which no server starts.
+ * Moves a data directory aside while it is modified, so that no server can start on it [T11].
+ *
+ * <p>Normally the directory is renamed. A mount point cannot be renamed, and a copy that replaces a
+ * symbolic link would be on another disk. In these cases the contents are moved into a subdirectory
+ * instead. {@code PG_VERSION}, without which no server starts, is moved out first and moved back
+ * last.
  */
 final class DataRelocation {
 
-    /** What begins so is in no base backup, and is not rewound (PostgreSQL, basebackup.c). */
+    /**
+     * Base backups and {@code pg_rewind} skip files whose names have this prefix (PostgreSQL,
+     * basebackup.c).
+     */
     private static final String UNCOPIED = "pgsql_tmp";
 
     private static final String VERSION = "PG_VERSION";
@@ -33,7 +38,10 @@ final class DataRelocation {
         this.mounted = mounted;
     }
 
-    /** Looks whether it is a mount point. */
+    /**
+     * Returns the relocation for a data directory, depending on whether it is a mount point or
+     * symbolic link.
+     */
     static DataRelocation of(Path data) {
         String place = shown(data);
         return new DataRelocation(
@@ -41,9 +49,9 @@ final class DataRelocation {
     }
 
     /**
-     * Looks whether all of a folder can be moved and deleted: a mount point in it cannot.
+     * Checks that a directory contains no mount point, which could be neither moved nor deleted.
      *
-     * @throws Trouble where it has one
+     * @throws Trouble if it contains one
      */
     static void requireNoMountPointIn(Path folder) {
         mountPointIn(folder, mountPoints())
@@ -58,7 +66,7 @@ final class DataRelocation {
     }
 
     /**
-     * @param points as {@code mountinfo} has them
+     * @param points the mount points, as {@code mountinfo} lists them
      */
     static Optional<String> mountPointIn(Path folder, List<String> points) {
         String above = shown(folder) + "/";
@@ -75,7 +83,7 @@ final class DataRelocation {
         }
     }
 
-    /** As {@code mountinfo} has it. */
+    /** Returns the directory's real path, escaped as in {@code mountinfo}. */
     private static String shown(Path folder) {
         try {
             Path real = Files.exists(folder) ? folder.toRealPath() : folder;
@@ -85,19 +93,24 @@ final class DataRelocation {
         }
     }
 
-    /** A file or folder of pgbaton's that belongs to this data directory. */
+    /**
+     * Returns the path of one of pgbaton's working files or directories for this data directory.
+     */
     Path of(String name) {
         return mounted
                 ? data.resolve(UNCOPIED + "_pgbaton-" + name)
                 : data.resolveSibling(data.getFileName() + ".pgbaton-" + name);
     }
 
-    /** Whether the data are away, or on their way. */
+    /**
+     * Returns whether the data is missing from its place, because it is moved aside or is being
+     * moved.
+     */
     boolean away() {
         return !Files.exists(mounted ? data.resolve(VERSION) : data);
     }
 
-    /** Has them in this folder. */
+    /** Moves the data to the given directory. */
     void takeAway(Path work) throws IOException {
         if (!mounted) {
             Files.move(data, work, StandardCopyOption.ATOMIC_MOVE);
@@ -117,7 +130,7 @@ final class DataRelocation {
         sync(data);
     }
 
-    /** Has them in their place again. */
+    /** Moves the data from the given directory back into place. */
     void putBack(Path work) throws IOException {
         if (!mounted) {
             Files.move(work, data, StandardCopyOption.ATOMIC_MOVE);
@@ -135,14 +148,20 @@ final class DataRelocation {
         Files.delete(work);
     }
 
-    /** Has a run that stopped half-way gather what it had put back. */
+    /**
+     * Moves files that an interrupted run left in a mounted data directory to the working
+     * directory, so that all data is in one place.
+     */
     void gather(Path work) throws IOException {
         if (mounted && away() && Files.exists(work)) {
             takeAway(work);
         }
     }
 
-    /** Whether a file in a data directory is none of the server's, but of the mount or of a run. */
+    /**
+     * Returns whether a file in a data directory belongs to the file system or to pgbaton's work,
+     * and not to the server.
+     */
     static boolean beside(Path file) {
         String name = String.valueOf(file.getFileName());
         return name.startsWith(UNCOPIED) || name.equals("lost+found");

@@ -83,14 +83,16 @@ final class FirstCopy {
         finish();
     }
 
-    /** Whether an earlier run stopped while it moved a complete backup into place. */
+    /**
+     * Returns whether an earlier run was interrupted while it moved a complete backup into place.
+     */
     boolean interrupted() {
         return Files.exists(staging.resolve("PG_VERSION"))
                 && !Files.exists(data.resolve("PG_VERSION"))
                 && (Files.exists(staging.resolve(SIGNAL)) || Files.exists(data.resolve(SIGNAL)));
     }
 
-    /** Moves the configured backup into place, or what is left of it. */
+    /** Moves the configured backup, or the part of it that has not been moved yet, into place. */
     void finish() {
         try {
             // PostgreSQL refuses the permissions that mkdir gives a directory.

@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What is left of a standby that was killed while it was being promoted. Started as it is it would
- * take writes on the line that it was to leave [T10]; with its signal file it is what it was.
+ * Detects and undoes the interrupted promotion of a standby that was killed. Started unchanged, the
+ * node would accept writes on its old timeline [T10]. Recreating {@code standby.signal} makes it a
+ * standby again.
  *
- * <p>PostgreSQL removes {@code standby.signal}, writes the history of the new timeline, then the
- * end-of-recovery record, whose timeline it notes in the control file; only then others may read
- * that timeline (xlog.c, StartupXLOG and CreateEndOfRecoveryRecord). Until the note nothing has
- * come of the promotion; after it a start completes it.
+ * <p>PostgreSQL removes {@code standby.signal}, writes the new timeline's history file, and then
+ * writes the end-of-recovery record and notes its timeline in the control file. Only then can other
+ * servers read that timeline (xlog.c, StartupXLOG and CreateEndOfRecoveryRecord). Until the control
+ * file is updated the promotion has had no effect; after that, the next start completes it.
  */
 final class HalfPromotion {
 
@@ -25,14 +26,15 @@ final class HalfPromotion {
     private final Fork fork;
 
     /**
-     * @param fork where the node stood when it was chosen: it has followed nobody since
+     * @param fork the node's WAL position when it was chosen as candidate; it has not replicated
+     *     since
      */
     HalfPromotion(DataDirectory directory, Fork fork) {
         this.directory = directory;
         this.fork = fork;
     }
 
-    /** Whether the promotion had begun, and nothing had come of it. */
+    /** Returns whether a promotion had started but had not yet taken effect. */
     boolean found(Binaries binaries) {
         if (directory.standby() || !Files.exists(directory.data().resolve("PG_VERSION"))) {
             return false;
@@ -41,10 +43,11 @@ final class HalfPromotion {
         return control.state().equals(RECOVERING) && control.timeline() <= fork.timeline();
     }
 
-    /** Makes it the standby that it was. */
+    /** Makes the node a standby again. */
     void undo() {
         try {
-            // Its own: a standby that finds it would go on with that timeline, which nobody has.
+            // The interrupted promotion wrote these history files. A standby that finds one would
+            // try to follow a timeline that no node has.
             for (Path history : histories()) {
                 Files.delete(history);
             }

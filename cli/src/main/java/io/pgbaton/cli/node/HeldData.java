@@ -25,7 +25,10 @@ record HeldData(String node, DataDirectory directory, Binaries binaries) {
 
     private static final String AUTO_CONF = "postgresql.auto.conf";
 
-    /** Whether these are such data. */
+    /**
+     * Returns whether this is a standby that may be delayed or paused: it is not promotable, has a
+     * pause mark in {@code primary_slot_name}, or sets {@code recovery_min_apply_delay}.
+     */
     boolean mayBeHeld(ClusterSpec spec) {
         if (!directory.standby() || !Files.exists(directory.data().resolve("global/pg_control"))) {
             return false;
@@ -39,8 +42,9 @@ record HeldData(String node, DataDirectory directory, Binaries binaries) {
     }
 
     /**
-     * Whether it is on record for re-cloning only because it might have followed an abandoned
-     * promotion. A held standby rarely has, so the decider is to compare it first.
+     * Returns whether this is a possibly held standby that is listed for re-cloning only because it
+     * might have followed an abandoned promotion. A held standby rarely has, so the decider must
+     * compare it with the primary first.
      */
     boolean isOnlySuspected(ClusterSpec spec, Preparation.Known known) {
         List<EpochRecord> records =
@@ -52,8 +56,8 @@ record HeldData(String node, DataDirectory directory, Binaries binaries) {
     }
 
     /**
-     * Sets aside its WAL past the forks of the sealed epochs, if none of it has reached the data
-     * files, and records that. The caller holds the directory's lock.
+     * Sets aside the standby's WAL past the forks of the sealed epochs, if none of it has reached
+     * the data files, and records that check. The caller holds the directory's lock.
      *
      * @param report receives a line for the operator if there was such WAL
      */

@@ -5,13 +5,15 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Whether a node's data are a copy of the database that it is to follow. */
+/** Checks that a node's data has the same system identifier as the primary that it is to follow. */
 record Identity(Binaries binaries) {
 
     /**
-     * Lets data pass that are, and a place without any.
+     * Accepts a missing data directory, and one whose system identifier matches the source's or
+     * cannot be compared.
      *
-     * @throws Trouble for those of another database: a base backup in their place would lose them
+     * @throws Trouble if the data belongs to another database cluster, which a base backup would
+     *     destroy
      */
     void check(String node, Path data, ClusterSpec.Node source, ClusterSpec spec) {
         if (!Files.exists(data.resolve("global/pg_control"))) {

@@ -14,9 +14,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A slot by which a node keeps WAL for the other site or a delayed standby, across a rewind. {@code
- * pg_rewind} brings the source's WAL and removes all slots, and a new slot cannot begin in the
- * past. A slot is one file with its own checksum (PostgreSQL, slot.c).
+ * A saved replication slot that is restored after a rewind. A node uses such slots to retain WAL
+ * for the other site or a delayed standby. {@code pg_rewind} copies the source's WAL but removes
+ * all slots, and a new slot cannot start in the past. A slot is a single file with its own checksum
+ * (PostgreSQL, slot.c).
  */
 final class KeptSlot {
     private final Path file;
@@ -27,7 +28,10 @@ final class KeptSlot {
         this.state = state;
     }
 
-    /** Those of a server that does not run, as far as they can be read. */
+    /**
+     * Reads these slots from a stopped server's data directory. On an I/O error, returns those read
+     * so far.
+     */
     static List<KeptSlot> of(Path data) {
         String glob = "{%s,%s*}".formatted(SlotNames.OTHER_SITE, SlotNames.DELAYED);
         List<KeptSlot> slots = new ArrayList<>();
@@ -48,8 +52,8 @@ final class KeptSlot {
     }
 
     /**
-     * Whole or not at all: a server does not start with a torn one, and removes folders that end in
-     * {@code .tmp}.
+     * Restores the slot atomically, by way of a directory that ends in {@code .tmp}. A server does
+     * not start with a partly written slot, but removes such directories.
      */
     void putBack() {
         Path folder = Objects.requireNonNull(file.getParent());

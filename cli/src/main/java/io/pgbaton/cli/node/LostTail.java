@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What an old primary wrote past the fork of the epoch that replaced it: nobody else has it, and a
- * rewind cuts it off. Counted from the lines of {@code pg_waldump}.
+ * Counts the WAL that an old primary wrote past the fork of the epoch that replaced it. No other
+ * node has this WAL, and a rewind removes it. The count is based on the output of {@code
+ * pg_waldump}.
  */
 final class LostTail {
 
@@ -38,8 +39,8 @@ final class LostTail {
     }
 
     /**
-     * Where the line that is followed left older timelines: at each sealed epoch, and at the one
-     * that is followed, sealed or not.
+     * Returns the forks in the timeline history that the node is to follow: that of each sealed
+     * epoch, and that of the {@code followed} epoch even if it is not sealed.
      */
     static List<Fork> forks(Preparation.Known known, Epoch followed) {
         List<Journal> journals = new ArrayList<>();
@@ -63,7 +64,10 @@ final class LostTail {
         return forks;
     }
 
-    /** The end of the last whole record that was left on a timeline. */
+    /**
+     * Returns the end of the last complete record before the fork from this timeline, or empty if
+     * there is no such fork.
+     */
     static Optional<Lsn> leftAt(int timeline, Collection<Fork> forks) {
         return forks.stream()
                 .filter(fork -> fork.timeline() == timeline)
@@ -76,14 +80,20 @@ final class LostTail {
         return replayed == null ? fork.lsn() : replayed;
     }
 
-    /** Counts the records from there on. */
+    /**
+     * Counts the bytes and commits in the lines that {@code pg_waldump} printed, starting at {@code
+     * from}.
+     */
     static Rejoin.Lost count(int timeline, Lsn from, Stream<String> lines) {
         LostTail tail = new LostTail(from);
         lines.forEach(tail::line);
         return new Rejoin.Lost(timeline, from, tail.to, tail.transactions);
     }
 
-    /** Whether an error of {@code pg_waldump} says no more than that the log ends there. */
+    /**
+     * Returns whether an error message of {@code pg_waldump} only means that the end of WAL was
+     * reached.
+     */
     static boolean ended(String error) {
         return error.contains("error in WAL record at")
                 || error.contains("could not find a valid record after");

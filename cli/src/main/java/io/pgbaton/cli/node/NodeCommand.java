@@ -18,7 +18,7 @@ public final class NodeCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // picocli injects the spec.
     private NodeCommand() {}
 
-    /** With its subcommands. */
+    /** Returns this command with its subcommand. */
     public static CommandLine line(Pgbaton top) {
         return new CommandLine(new NodeCommand()).addSubcommand(new PrepareCommand(top));
     }

@@ -15,18 +15,19 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * The data of an old primary: what only it has is counted, then they are rewound or replaced.
+ * The data directory of an old primary. Counts the WAL that only this node has, and then rewinds or
+ * re-clones the directory.
  *
- * @param work where they are worked on
- * @param volumes the other disks that they are on
+ * @param work the path to which the directory was moved for this work
+ * @param volumes its external tablespace and WAL directories
  */
 record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries) {
 
     /**
-     * What only this node has.
+     * Counts the WAL and commits that only this node has.
      *
-     * @return empty where it cannot be found out: the WAL is gone, or {@code pg_waldump} is not
-     *     there
+     * @return empty if they cannot be determined, because the WAL is gone or {@code pg_waldump} is
+     *     not installed
      */
     Optional<Rejoin.Lost> lost(Preparation.Known known, Preparation.Follow follow) {
         WalFolder wal = new WalFolder(work.resolve("pg_wal"));
@@ -40,10 +41,12 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
     }
 
     /**
-     * Makes them a copy of the primary's.
+     * Makes the data a copy of the primary's, by {@code pg_rewind} if possible and otherwise by a
+     * base backup.
      *
-     * @param mayReclone whether a base backup may replace them without asking
-     * @return empty while the primary cannot be copied from: they are left as they are
+     * @param mayReclone whether a base backup may replace the data without an operator's approval
+     * @return the method used; empty if the primary does not accept connections, in which case the
+     *     data is not replaced
      */
     Optional<Rejoin.How> replace(Preparation.Follow follow, ClusterSpec spec, boolean mayReclone) {
         ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
@@ -83,7 +86,10 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
         return Optional.of(Rejoin.How.RECLONED);
     }
 
-    /** Replacing nothing needs no consent; an interrupted run may have left nothing. */
+    /**
+     * Returns whether the directory has any data. An interrupted run may have left it empty, and
+     * re-cloning then needs no approval.
+     */
     private boolean hasFiles() {
         try (Stream<Path> files = Files.list(work)) {
             return files.anyMatch(file -> !DataRelocation.beside(file));
@@ -109,9 +115,9 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
     }
 
     /**
-     * Stands beside the data from before a rewind begins until it has succeeded: one that broke off
-     * leaves them half one node's and half another's, and they are not rewound again (PostgreSQL
-     * manual, pg_rewind).
+     * Returns the path of a flag file that exists from the start of a rewind until it succeeds. An
+     * interrupted rewind leaves a mix of both nodes' data, which must not be rewound again
+     * (PostgreSQL manual, pg_rewind).
      */
     private Path rewinding() {
         return work.resolveSibling(work.getFileName() + "-rewinding");

@@ -15,15 +15,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What lies in a data directory and is not PostgreSQL's: configuration, certificates, included
- * files, and whatever somebody has put there. They belong to the node. A rewind and a base backup
- * bring the source's in their place.
+ * Saves and restores the files in a data directory that PostgreSQL does not manage: configuration,
+ * certificates, included files, and anything else that an administrator has put there. They belong
+ * to the node, but a rewind or base backup replaces them with the source's.
  */
 final class OwnFiles {
 
     private static final long SMALL = 1 << 20;
 
-    /** PostgreSQL's own besides folders that begin with pg_; logs are nobody's settings. */
+    /**
+     * The entries that PostgreSQL manages, besides directories that begin with pg_. Log files count
+     * as such, because they are not configuration.
+     */
     private static final Set<String> SERVERS =
             Set.of(
                     "PG_VERSION",
@@ -45,14 +48,20 @@ final class OwnFiles {
 
     private OwnFiles() {}
 
-    /** Copies them, but for the large ones: no settings are so large. */
+    /**
+     * Copies the node's own files of up to 1 MB to {@code kept}. Larger files cannot be
+     * configuration.
+     */
     static void keep(Path data, Path kept) throws IOException {
         for (Path file : small(data)) {
             copy(data.resolve(file), kept.resolve(file));
         }
     }
 
-    /** Moves the large ones, once no server can start there. Those that are kept already stay. */
+    /**
+     * Moves the node's own files larger than 1 MB to {@code kept}, without overwriting any that are
+     * already there. Call this only once no server can start on the data.
+     */
     static void move(Path data, Path kept) throws IOException {
         for (Path file : of(data)) {
             Path to = kept.resolve(file);
@@ -64,8 +73,8 @@ final class OwnFiles {
     }
 
     /**
-     * Has a folder that a source's files came into have these, and none of the source's. A node
-     * that had none, a new one for example, takes the source's.
+     * Replaces the source's files in a rewound or cloned data directory with the node's saved ones.
+     * A node that had none, such as a new one, keeps the source's.
      */
     static void bringBack(Path kept, Path data) throws IOException {
         if (!Files.exists(kept)) {
@@ -124,10 +133,13 @@ final class OwnFiles {
         }
     }
 
-    /** Relative to the folder, which may be a link to one. */
+    /**
+     * Returns the node's own files, as paths relative to the directory, which may be a symbolic
+     * link.
+     */
     private static List<Path> of(Path place) throws IOException {
         List<Path> found = new ArrayList<>();
-        // A link would be taken for the only file.
+        // Resolve a symbolic link first, or the walk would visit only the link itself.
         Path folder = place.toRealPath();
         Files.walkFileTree(
                 folder,
@@ -151,7 +163,10 @@ final class OwnFiles {
         return found;
     }
 
-    /** Its folders, or links to where they are, begin with pg_; such files are configuration. */
+    /**
+     * Returns whether PostgreSQL manages this path. Directories and links that begin with pg_ are
+     * PostgreSQL's; regular files with that prefix are configuration.
+     */
     private static boolean servers(Path file, BasicFileAttributes its) {
         String top = file.getName(0).toString();
         return SERVERS.contains(top)

@@ -19,11 +19,13 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store says in one revision, and what is to be done with a node by it. Topology and
- * journal from before and after a seal would make the old primary the primary.
+ * The cluster's state at one etcd revision, and the resulting action for a node. A single revision
+ * is required: a topology from before a seal and a journal from after it would let the old primary
+ * start as primary.
  *
  * @param servers the identified servers; null if servers are not identified
- * @param left where another site has left the line that the node may still be on; null: none has
+ * @param left the point at which the other site diverged from the timeline that the node may still
+ *     be on; null if it has not
  */
 record PreparationPlan(
         ClusterSpec spec,
@@ -33,10 +35,10 @@ record PreparationPlan(
         SiteRecord.@Nullable Left left) {
 
     /**
-     * Decides by what was read.
+     * Decides the action for a node from a snapshot of etcd.
      *
-     * @param name the node's; it has to be declared
-     * @param node what is known of the node itself, by the cluster file that is in force
+     * @param name the node's name, which must be in the cluster file
+     * @param node supplies the node's local state, given the current cluster file
      */
     static PreparationPlan at(
             ClusterSnapshot keys,
@@ -74,12 +76,12 @@ record PreparationPlan(
         return servers == null ? ReplicationRoutes.NONE : servers.identities();
     }
 
-    /** Whether there is a primary on record. */
+    /** Returns whether the cluster is adopted, that is, whether etcd has its topology. */
     boolean adopted() {
         return known.topology() != null;
     }
 
-    /** Whether this epoch, or one after it, is sealed. */
+    /** Returns whether this epoch or a later one is sealed. */
     boolean sealed(Epoch epoch) {
         Topology newest = known.topology();
         return newest != null && newest.epoch().compareTo(epoch) >= 0;

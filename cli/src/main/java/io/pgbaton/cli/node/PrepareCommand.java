@@ -142,7 +142,10 @@ final class PrepareCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns once PostgreSQL may be started. */
+    /**
+     * Prepares the data directory, waiting as long as necessary, and returns the exit status. A
+     * status of 0 means that PostgreSQL may be started.
+     */
     private int prepared(Store store, DataDirectory directory) {
         String named = top.namedCluster();
         RestorationTurn restoration =
@@ -211,7 +214,8 @@ final class PrepareCommand implements Callable<Integer> {
                     if (plan.filter(PreparationPlan::adopted).isEmpty()) {
                         return noDatabaseYet(why);
                     }
-                    // An empty database in its name would be the cluster's.
+                    // Keep waiting: an empty database created under this node's name would be taken
+                    // for the cluster's data.
                     tell("waits: " + why + ", and " + data + " is empty; " + CURE);
                 }
                 case Preparation.Follow follow -> {
@@ -229,7 +233,10 @@ final class PrepareCommand implements Callable<Integer> {
         return new HeldData(node, directory, new Binaries(bin));
     }
 
-    /** Returns false while another run works on the data. */
+    /**
+     * Sets aside a held standby's unreplayed WAL past a fork, if any. Returns false while another
+     * run holds the data directory's lock.
+     */
     private boolean cutAtForks(DataDirectory directory, PreparationPlan plan) {
         HeldData held = held(directory);
         return plan.known().lost()
@@ -243,19 +250,20 @@ final class PrepareCommand implements Callable<Integer> {
                         });
     }
 
-    /** Its part where the cluster goes back in time. */
+    /** Performs this node's next step of an in-place restore, if there is one. */
     private RestorationTurn.Turn turn(
             RestorationTurn restoration, Store store, @Nullable String named) {
         try {
             return restoration.take(store, named == null ? top.cluster(store) : named);
         } catch (StoreUnavailable e) {
-            // It may have told that it is stopped, so it does not start by what it knew before.
+            // The node may have reported that it is stopped, so it must not start based on earlier
+            // state.
             tell("waits: " + silence(e));
             return RestorationTurn.Turn.AGAIN;
         }
     }
 
-    /** Its part where the cluster gets another major version. */
+    /** Performs this node's next step of a major upgrade, if there is one. */
     private UpgradeTurn.Turn turn(UpgradeTurn upgrade, Store store, @Nullable String named) {
         try {
             return upgrade.take(store, named == null ? top.cluster(store) : named);
@@ -265,7 +273,7 @@ final class PrepareCommand implements Callable<Integer> {
         }
     }
 
-    /** Whether etcd knows the cluster; empty where it does not answer. */
+    /** Returns whether etcd has the cluster, or empty if etcd is unavailable. */
     private Optional<Boolean> declared(Store store, String cluster) {
         try {
             return Optional.of(!ClusterSnapshot.read(store, cluster).unknown());
@@ -340,21 +348,23 @@ final class PrepareCommand implements Callable<Integer> {
         return site;
     }
 
-    /** Looks again; empty where this is not what is to be done any more. */
+    /** Reads the plan from etcd again. Returns empty if its action is no longer {@code follow}. */
     private Optional<PreparationPlan> still(
             Preparation.Follow follow, Store store, DataDirectory directory) {
         return plan(store, directory).filter(now -> now.preparation().equals(follow));
     }
 
     /**
-     * False: it is to follow another epoch by now, or the primary cannot be copied from; look
-     * again.
+     * Makes the node a standby of the primary, while holding the data directory's lock. Returns
+     * false if the caller must plan again, for example because the epoch has changed or the primary
+     * cannot be copied.
      */
     private boolean follow(Store store, DataDirectory directory, Preparation.Follow follow) {
         return directory.alone(
                 this::tell,
                 () -> {
-                    // What another run has ended with since the last look is not to be done again.
+                    // Check again under the lock, so that work that another run has just finished
+                    // is not repeated.
                     Optional<PreparationPlan> plan = still(follow, store, directory);
                     return plan.isPresent() && followAlone(store, directory, follow, plan.get());
                 });
@@ -405,7 +415,7 @@ final class PrepareCommand implements Callable<Integer> {
                 new OldPrimaryData(node, directory.work(), directory.volumes(), new Binaries(bin));
         SiteRecord.Left left = plan.left();
         if (lost == null) {
-            // Once: after a rewind it is gone.
+            // Count only once, because a rewind removes this WAL.
             lost =
                     (left == null ? old.lost(plan.known(), follow) : site(directory).lost(left))
                             .orElse(null);
@@ -440,7 +450,8 @@ final class PrepareCommand implements Callable<Integer> {
     }
 
     /**
-     * An empty data directory has nothing to lose, so its base backup needs no {@code --reclone}.
+     * Fills an empty data directory with a base backup. There is no data to lose, so this needs no
+     * {@code --reclone}.
      *
      * @return false if the node has to follow another epoch by now
      */
@@ -484,10 +495,11 @@ final class PrepareCommand implements Callable<Integer> {
     }
 
     /**
-     * Before the seal these data may be the last that have what was acknowledged, if the candidate
-     * is lost next: a whole copy of it is taken beside them, and they are kept.
+     * Clones a candidate whose epoch is not sealed yet into a separate directory, and keeps the
+     * node's old data. If the candidate fails next, that data may be the last copy of acknowledged
+     * commits.
      *
-     * @return false: it is to follow another epoch by now, or may not be recloned
+     * @return false if the node has to follow another epoch by now, or may not be re-cloned
      */
     private boolean followUnsealed(
             Store store, DataDirectory directory, Preparation.Follow follow, PreparationPlan plan) {
@@ -531,7 +543,8 @@ final class PrepareCommand implements Callable<Integer> {
     }
 
     /**
-     * For the decider to tell, and for {@code pgbaton history}; the node starts without it, too.
+     * Records the rejoin in etcd, for the decider's event and for {@code pgbaton history}. The node
+     * starts even if this fails.
      */
     private void record(Store store, Rejoin rejoin) {
         try {

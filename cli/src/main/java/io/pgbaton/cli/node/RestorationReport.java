@@ -13,11 +13,12 @@ import java.time.InstantSource;
 import java.util.function.Consumer;
 
 /**
- * Tells what a node does for a {@link Restoration}, again and again while it works: who says
- * nothing for long has stopped, and is restarted. Ends the work where the order is taken back.
+ * Reports a node's progress in a {@link Restoration} to etcd, repeatedly while it works. A node
+ * that stops reporting for long is considered stuck and is restarted. Interrupts the work if the
+ * restore is canceled.
  *
- * @param promised by the data that the node has
- * @param told what was said last is not said again here
+ * @param promised the promise in the node's current data
+ * @param told prints a message on this host, unless it repeats the previous one
  */
 record RestorationReport(
         Store store,
@@ -28,12 +29,12 @@ record RestorationReport(
         InstantSource clock,
         Consumer<String> told) {
 
-    /** Its server is stopped; whether that is known now. */
+    /** Reports that the node's server is stopped. Returns whether etcd stored the report. */
     boolean stopped(String doing) {
         return tell(Step.STOPPED, doing, 0);
     }
 
-    /** It has the restored data; whether that is known now. */
+    /** Reports that the node has the restored data. Returns whether etcd stored the report. */
     boolean ready(long size) {
         return tell(Step.READY, "has the restored data", size);
     }
@@ -50,15 +51,15 @@ record RestorationReport(
         try {
             return ConfirmedWrite.put(store, key, store.get(key), its).isPresent();
         } catch (StoreUnavailable e) {
-            // The next one tells it.
+            // The next report will retry.
             return false;
         }
     }
 
     /**
-     * Works, and tells it.
+     * Runs the work and reports its progress periodically.
      *
-     * @param work is handed what it can tell of its progress to
+     * @param work the work, which receives a callback for its progress messages
      */
     void during(String doing, Consumer<Consumer<String>> work) {
         new WorkNews(told, now -> put(Step.STOPPED, now, 0), this::over).during(doing, work);

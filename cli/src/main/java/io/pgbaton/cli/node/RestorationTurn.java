@@ -25,10 +25,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A node's part where its cluster goes back in time: before its server starts. */
+/** Performs a node's part of an in-place restore (PITR), before its server starts. */
 final class RestorationTurn {
 
-    /** For what the decider is to write down. */
+    /** How many times to poll etcd for the role secrets that the decider stores. */
     private static final int LOOKS = 10;
 
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -39,18 +39,18 @@ final class RestorationTurn {
     private final InstantSource clock;
     private final Consumer<String> tell;
 
-    /** What comes of it. */
+    /** What {@code node prepare} does after a step. */
     enum Turn {
-        /** Nothing of this concerns the node. */
+        /** No restore affects the node. */
         NONE,
-        /** Its server may start. */
+        /** The node's server may start. */
         START,
-        /** Look again. */
+        /** The caller must read the state again and take the next step. */
         AGAIN
     }
 
     /**
-     * @param tell told of what it does
+     * @param tell receives progress messages
      */
     RestorationTurn(
             String node,
@@ -66,9 +66,9 @@ final class RestorationTurn {
     }
 
     /**
-     * Does what is the node's turn.
+     * Performs the node's next step of the restore.
      *
-     * @throws StoreUnavailable where nobody can say what that is
+     * @throws StoreUnavailable if etcd is unavailable, so that the step cannot be determined
      */
     Turn take(Store store, String cluster) {
         ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
@@ -101,7 +101,8 @@ final class RestorationTurn {
                 new RestoredData(
                         directory, binaries, spec, order, () -> secrets(store, cluster, order));
         return switch (next.get()) {
-            // It may start once that is known: otherwise it would be waited for without end.
+            // Start only once etcd has this report. Otherwise the restore would wait for the node
+            // forever.
             case BackInTime.Start s ->
                     report.ready(RestoredData.size(directory.data())) ? Turn.START : Turn.AGAIN;
             case BackInTime.Wait(String why) -> {
@@ -122,9 +123,10 @@ final class RestorationTurn {
     }
 
     /**
-     * Leaves nothing of an order that is over.
+     * Cleans up after a restore that has ended: corrects the node's report and deletes a leftover
+     * copy.
      *
-     * @param told what the node has told last; null: nothing
+     * @param told the node's latest report; null if there is none
      */
     private void tidy(RestorationReport report, @Nullable RestoredNode told) {
         if (told != null
@@ -156,7 +158,11 @@ final class RestorationTurn {
         return Turn.AGAIN;
     }
 
-    /** The decider writes them down within seconds; one of an earlier version never does. */
+    /**
+     * Waits for the password secrets of pgbaton's roles, which the decider stores in etcd within
+     * seconds. Returns an empty map on timeout, because a decider of an earlier version never
+     * stores them.
+     */
     private static Map<String, String> secrets(Store store, String cluster, Restoration order) {
         for (int looks = 0; looks < LOOKS; looks++) {
             Optional<RoleSecrets> known =

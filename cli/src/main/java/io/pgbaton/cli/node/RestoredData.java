@@ -25,10 +25,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The data of an earlier moment take the place of a node's, which stay beside them. They promise
- * themselves to an epoch above all, and no commit on them ends before the cluster goes on.
+ * Replaces a node's data with data restored to an earlier point in time, and keeps the old data
+ * next to it. The restored data gets a promise above all known epochs, and no commit on it
+ * completes until the decider finishes the restore.
  *
- * @param secrets present passwords of pgbaton's roles, as PostgreSQL stores them
+ * @param secrets the current passwords of pgbaton's roles, as PostgreSQL stores them
  */
 record RestoredData(
         DataDirectory directory,
@@ -40,7 +41,9 @@ record RestoredData(
     private static final int MEGABYTE = 20;
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** From a backup and the log after it; a run that stopped half-way is gone on with. */
+    /**
+     * Restores the data from a backup and the archived WAL. Resumes the work of an interrupted run.
+     */
     void fromRepository(Consumer<String> progress) {
         keepEarlier();
         int timeline = timeline(progress);
@@ -76,11 +79,11 @@ record RestoredData(
     }
 
     /**
-     * From a node that has the restored data.
+     * Clones a node that already has the restored data.
      *
-     * @param from its name
-     * @param size of its data in bytes; 0: not known
-     * @param node whose data these are
+     * @param from the name of the node to clone
+     * @param size the size of its data in bytes; 0 if unknown
+     * @param node the name of this node
      */
     void fromNode(String from, long size, String node, Consumer<String> progress) {
         keepEarlier();
@@ -117,7 +120,10 @@ record RestoredData(
                 new DataDirectory.Setting("primary_slot_name", ""));
     }
 
-    /** Above what the backup and the old data promised, too: etcd may have forgotten that. */
+    /**
+     * Returns the restore's promise, raised if necessary above those of the backup and the old
+     * data, which etcd may have lost.
+     */
     private Promise promise() {
         Promise known = directory.exchangedPromise().max(directory.promise());
         return known.compareTo(order.promise()) < 0
@@ -125,7 +131,7 @@ record RestoredData(
                 : Restoration.above(known.epoch());
     }
 
-    /** What an earlier restore has kept may be needed yet. */
+    /** Preserves the old data that an earlier restore kept, because it may still be needed. */
     private void keepEarlier() {
         if (!directory.halfDone()) {
             directory.keepEarlier();
@@ -141,7 +147,7 @@ record RestoredData(
         directory.discard();
     }
 
-    /** What a node's data take. */
+    /** Returns the size of a data directory in bytes, or 0 if it cannot be read. */
     static long size(Path data) {
         try (Stream<Path> files = Files.walk(data)) {
             return files.mapToLong(RestoredData::length).sum();

@@ -9,8 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A configuration that does not lie in the data directory, as Debian has it. {@code pg_rewind}
- * starts a killed server once, to finish its recovery, and looks for it there.
+ * Handles a {@code postgresql.conf} outside the data directory, as on Debian. {@code pg_rewind}
+ * starts a killed server once to complete crash recovery, and expects the file in the data
+ * directory.
  */
 final class SeparateConfiguration {
 
@@ -19,10 +20,11 @@ final class SeparateConfiguration {
     private SeparateConfiguration() {}
 
     /**
-     * Puts what that start needs into the data directory, where it has no configuration of its own:
-     * libraries that may have written to the log, and room for twice the largest WAL segment.
+     * Writes a temporary {@code postgresql.conf} for that crash recovery, if the data directory has
+     * none. The file preloads the libraries that may have written WAL records, and allows twice the
+     * largest WAL segment size.
      *
-     * @return the file, which is to be deleted after that; empty where none is needed
+     * @return the file, which the caller deletes after the rewind; empty if none is needed
      */
     static Optional<Path> lend(Path data, Binaries binaries) {
         Path file = data.resolve("postgresql.conf");
@@ -48,7 +50,10 @@ final class SeparateConfiguration {
         }
     }
 
-    /** The value that a setting gets at the next start; empty if the files cannot be read. */
+    /**
+     * Returns the value that a setting gets at the next start, or an empty string if the files
+     * cannot be read.
+     */
     static String setting(String name, Path data, Binaries binaries) {
         try {
             return binaries.setting(
@@ -58,7 +63,10 @@ final class SeparateConfiguration {
         }
     }
 
-    /** Where the server had it when it ran last. */
+    /**
+     * Returns the configuration file that the server last ran with, according to {@code
+     * postmaster.opts}.
+     */
     private static Optional<Path> place(Path data) throws IOException {
         Path options = data.resolve("postmaster.opts");
         if (!Files.exists(options)) {

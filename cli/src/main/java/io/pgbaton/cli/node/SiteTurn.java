@@ -23,9 +23,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code node prepare} has to find out, and to keep, where the cluster has two sites. */
+/**
+ * Performs the additional steps of {@code node prepare} in a cluster with two sites: queries the
+ * other nodes, and saves data that the other site lacks.
+ */
 final class SiteTurn {
-    /** The replication role may read both. A promise is loaded before its node is promoted. */
+    /**
+     * Queries a server's start time and promise, both of which the replication role may read. A
+     * promise is loaded before its node is promoted.
+     */
     private static final String WORD =
             "select extract(epoch from pg_postmaster_start_time())::text, coalesce(current_setting('"
                     + Promise.SETTING
@@ -39,7 +45,7 @@ final class SiteTurn {
     private final Map<List<ClusterSpec.Node>, Map<String, SitePreparation.Word>> answers =
             new HashMap<>();
 
-    /** As it was found: a rewind changes it. */
+    /** The state of the data directory when first read, cached because a rewind changes it. */
     private SitePreparation.@Nullable Data data;
 
     SiteTurn(String node, DataDirectory directory, Binaries binaries, Consumer<String> tell) {
@@ -49,7 +55,7 @@ final class SiteTurn {
         this.tell = tell;
     }
 
-    /** What is to be done with the node, by this and by what the other nodes say. */
+    /** Adjusts the action for the node, based on its own data and on the other nodes' responses. */
     Preparation amend(SitePreparation sites, Preparation usual, Preparation.Node own) {
         return sites.of(
                 usual,
@@ -59,10 +65,11 @@ final class SiteTurn {
     }
 
     /**
-     * Plans by what the store says after other nodes were asked: that takes seconds where they are
-     * silent, and another node may have been promoted meanwhile.
+     * Repeats the planning until it needs no further query of other nodes, so that the plan is
+     * based on etcd's state after the queries. They take seconds if nodes do not respond, and
+     * another node may be promoted in that time.
      *
-     * @param planning reads the store, and {@linkplain #amend amends} what it finds
+     * @param planning reads etcd and {@linkplain #amend amends} the resulting plan
      */
     <T> T afterAsking(Supplier<T> planning) {
         answers.clear();
@@ -114,7 +121,8 @@ final class SiteTurn {
     }
 
     /**
-     * What the data that were taken away have past the point where the other site left their line.
+     * Counts the WAL in the moved-aside data directory past the point at which the other site
+     * diverged from it.
      */
     Optional<Rejoin.Lost> lost(SiteRecord.Left left) {
         Fork fork = left.fork();
@@ -127,13 +135,13 @@ final class SiteTurn {
     }
 
     /**
-     * Copies the data that were taken away where they may have commits that clients were told of,
-     * and nobody else has. An earlier run's copy stays.
+     * Saves a copy of the moved-aside data directory if it may contain acknowledged commits that no
+     * other node has. A copy from an earlier run is kept.
      *
-     * @param lost what they have; null: not known
-     * @param discard whether a person does without the copy
-     * @return where it is; empty: none was needed
-     * @throws Trouble where it cannot be made
+     * @param lost the WAL that only this node has; null if unknown
+     * @param discard whether the operator has chosen to skip the copy
+     * @return the path of the copy; empty if none was needed
+     * @throws Trouble if the copy cannot be created
      */
     Optional<Path> keep(SiteRecord.Left left, Rejoin.@Nullable Lost lost, boolean discard) {
         Path kept = directory.keptOf(left.epoch());

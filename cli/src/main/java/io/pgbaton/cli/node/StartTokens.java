@@ -53,7 +53,10 @@ final class StartTokens {
         }
     }
 
-    /** Replaces the file by a rename, and keeps all its other lines byte for byte. */
+    /**
+     * Writes the token to {@code postgresql.auto.conf}. Replaces the file by a rename, and keeps
+     * all its other lines byte for byte.
+     */
     private static void write(Path place, String token) throws IOException {
         Path file = Files.exists(place) ? place.toRealPath() : place;
         String others =

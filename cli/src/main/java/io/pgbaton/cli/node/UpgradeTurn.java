@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's part where its cluster gets another major version, if it is one of the side that does
- * not serve: before its server starts.
+ * Performs the part of a major upgrade that falls to a node of the inactive side, before its server
+ * starts.
  */
 final class UpgradeTurn {
 
@@ -30,20 +30,20 @@ final class UpgradeTurn {
     private final InstantSource clock;
     private final Consumer<String> tell;
 
-    /** What comes of it. */
+    /** What {@code node prepare} does after a step. */
     enum Turn {
-        /** Nothing of this concerns the node. */
+        /** The node is not on the inactive side of an upgrade. */
         NONE,
-        /** Its server may start. */
+        /** The node's server may start. */
         START,
-        /** Its server is to start no more. */
+        /** The node was removed, and its server must not start again. */
         REMOVED,
-        /** Look again. */
+        /** The caller must read the state again and take the next step. */
         AGAIN
     }
 
     /**
-     * @param tell told of what it does
+     * @param tell receives progress messages
      */
     UpgradeTurn(
             String node,
@@ -59,9 +59,9 @@ final class UpgradeTurn {
     }
 
     /**
-     * Does what is the node's turn.
+     * Performs the node's next step of the upgrade.
      *
-     * @throws StoreUnavailable where nobody can say what that is
+     * @throws StoreUnavailable if etcd is unavailable, so that the step cannot be determined
      */
     Turn take(Store store, String cluster) {
         ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
@@ -82,7 +82,10 @@ final class UpgradeTurn {
         };
     }
 
-    /** One look at it: by the cluster file that is in force, and that of the node's own side. */
+    /**
+     * One step of the upgrade, based on the cluster files of the active side and of the node's own
+     * side.
+     */
     private final class Part {
 
         private final Store store;
@@ -107,7 +110,8 @@ final class UpgradeTurn {
 
         private Turn build(ClusterSnapshot keys) {
             if (directory.upgraded().equals(order.id())) {
-                // It may start once that is known: otherwise it would be waited for without end.
+                // Start only once etcd has this report. Otherwise the upgrade would wait for the
+                // node forever.
                 return put(Step.READY, null, "has the new version's data")
                         ? Turn.START
                         : Turn.AGAIN;
@@ -138,7 +142,10 @@ final class UpgradeTurn {
             data.upgrade(slots, other.nodeOrThrow(node).port(), progress);
         }
 
-        /** An old standby of the same host, for a copy that costs no network; or any. */
+        /**
+         * Returns the old version's standby to copy. One on the same host is preferred, to avoid
+         * network traffic.
+         */
         private ClusterSpec.Node source() {
             String host = other.nodeOrThrow(node).host();
             return serving.nodes().stream()
@@ -224,7 +231,7 @@ final class UpgradeTurn {
             try {
                 return ConfirmedWrite.put(store, key, store.get(key), its).isPresent();
             } catch (StoreUnavailable e) {
-                // The next one tells it.
+                // The next report will retry.
                 return false;
             }
         }

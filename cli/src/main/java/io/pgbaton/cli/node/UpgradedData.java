@@ -20,10 +20,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * The new version's data take the place of a node's. No client can write to them by mistake before
- * the sides change places.
+ * Creates the new major version's data and installs it as a node's data directory. The server is
+ * read-only by default, so that no client writes to it by mistake before the switchover.
  *
- * @param spec of the side that they are copied from
+ * @param spec the cluster file of the side that the data is copied from
  */
 record UpgradedData(
         DataDirectory directory, Binaries binaries, ClusterSpec spec, MajorUpgrade order) {
@@ -31,7 +31,7 @@ record UpgradedData(
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int AGAIN_SECONDS = 60;
 
-    /** Takes a base backup of a node that serves. */
+    /** Takes a base backup of a node of the active side. */
     void copy(ClusterSpec.Node source, Consumer<String> progress) {
         ClusterSpec.Node primary = spec.nodeOrThrow(order.publisher());
         awaitAccess(primary, progress);
@@ -41,7 +41,10 @@ record UpgradedData(
         take(source);
     }
 
-    /** Upgrades it, and has it take the place of the data that are there. */
+    /**
+     * Upgrades the base backup with {@code pg_upgrade}, and replaces the node's data with the
+     * result.
+     */
     void upgrade(MajorUpgrade slots, int port, Consumer<String> progress) {
         Path copy = directory.begunCopy();
         UpgradedCopy upgraded = new UpgradedCopy(copy, directory.made(), order.to());
@@ -53,7 +56,7 @@ record UpgradedData(
                         Objects.requireNonNull(slots.end()),
                         spec.credentials().control().user());
         while (!taken(upgraded, replayed, progress)) {
-            // A program that this host lacks can still be installed.
+            // Clear the output directory and retry: the operator may install what this host lacks.
             directory.made();
         }
         directory.madeOfCopy();
@@ -62,7 +65,10 @@ record UpgradedData(
         directory.putBack(settings("", port), false, Promise.NONE);
     }
 
-    /** Whether pg_upgrade takes it; if not, that is told for a while. */
+    /**
+     * Runs {@code pg_upgrade} and returns whether it accepted the copy. If not, reports the reason
+     * and waits a minute before returning.
+     */
     private boolean taken(
             UpgradedCopy upgraded, UpgradedCopy.Replayed replayed, Consumer<String> progress) {
         progress.accept("is upgraded from PostgreSQL %d to %d".formatted(order.from(), order.to()));
@@ -83,7 +89,7 @@ record UpgradedData(
         }
     }
 
-    /** Copies the first node of the new side, and follows it. */
+    /** Clones the first node of the new side, and configures the clone as its standby. */
     void fromFirst(ClusterSpec.Node first, String node, Consumer<String> progress) {
         awaitAccess(first, progress);
         progress.accept("copies " + first.name());
@@ -115,9 +121,9 @@ record UpgradedData(
     }
 
     /**
-     * Waits for a moment.
+     * Waits for about a second.
      *
-     * @throws BackupTrouble where the work is not wanted any more
+     * @throws BackupTrouble if the work was canceled, which interrupts the thread
      */
     static void rest() {
         if (Thread.currentThread().isInterrupted()) {

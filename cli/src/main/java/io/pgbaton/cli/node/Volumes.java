@@ -11,16 +11,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The disks that a data directory leads to besides its own: tablespaces, and the log's. A base
- * backup wants them empty.
+ * The external directories that a data directory links to: tablespaces and the WAL directory. A
+ * base backup requires them to be empty.
  *
- * @param tablespaces where they are
- * @param wal where the log is, if not in the data directory
- * @param version the server's major one, which the tablespaces' folders begin with
+ * @param tablespaces the tablespace locations
+ * @param wal the WAL directory, if it is outside the data directory
+ * @param version the server's major version, which is part of the name of its subdirectory in each
+ *     tablespace
  */
 record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
 
-    /** What {@code pg_wal} has (PostgreSQL, xlog_internal.h), and the root of a disk. */
+    /**
+     * Matches the names expected in {@code pg_wal} (PostgreSQL, xlog_internal.h) or at the root of
+     * a file system.
+     */
     private static final Pattern LOG =
             Pattern.compile(
                     "[0-9A-F]{24}(\\.partial|\\.[0-9A-F]{8}\\.backup)?|[0-9A-F]{8}\\.history"
@@ -31,10 +35,10 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
         tablespaces = List.copyOf(tablespaces);
     }
 
-    /** None besides the data directory's own. */
+    /** No external directories. */
     static final Volumes NONE = new Volumes(List.of(), Optional.empty(), "");
 
-    /** Reads what {@link #write} wrote; none where nothing was. */
+    /** Reads a file written by {@link #write}, or returns {@link #NONE} if it does not exist. */
     static Volumes read(Path file) {
         if (!Files.exists(file)) {
             return NONE;
@@ -50,7 +54,10 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
         }
     }
 
-    /** For a run that goes on where this one stops: a broken base backup leaves no links. */
+    /**
+     * Saves the paths for a later run that resumes this one, because a failed base backup leaves no
+     * links to read them from.
+     */
     void write(Path file) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add(version);
@@ -59,7 +66,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
         Files.write(file, lines);
     }
 
-    /** Reads where a data directory's links lead. */
+    /** Reads the targets of a data directory's tablespace and WAL links. */
     static Volumes of(Path data) {
         try {
             Path log = data.resolve("pg_wal");
@@ -74,11 +81,12 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
     }
 
     /**
-     * Looks whether a server that runs on this host has its files there: data that were copied as
-     * files lead by their links to those of the original.
+     * Checks that no other server running on this host uses these directories. In a data directory
+     * that was copied as files, the links still point to the original's directories.
      *
-     * @param data whose own processes may end yet, after their server was killed
-     * @throws Trouble where one has
+     * @param data this node's data directory; its own processes are ignored, because they may still
+     *     be exiting after their server was killed
+     * @throws Trouble if another server uses one of the directories
      */
     void requireNoOther(Path data) throws IOException {
         List<Path> own = disks();
@@ -112,7 +120,8 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
     }
 
     /**
-     * Where a process works, for a server its data directory; empty where that is not to be seen.
+     * Returns a process's working directory, which for a server is its data directory; empty if it
+     * cannot be read.
      */
     private static Optional<Path> folder(ProcessHandle process) {
         try {
@@ -123,9 +132,10 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
     }
 
     /**
-     * Looks whether the log's folder has the log alone: it must be empty for a base backup.
+     * Checks that the external WAL directory contains only WAL, because it must be emptied for a
+     * base backup.
      *
-     * @throws Trouble where it has anything else
+     * @throws Trouble if it contains anything else
      */
     void check() {
         wal.ifPresent(
@@ -143,7 +153,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                                         }));
     }
 
-    /** Deletes what is this server's in them, as the rest of its data is. */
+    /** Deletes this server's files in the tablespaces and the external WAL directory. */
     void empty() {
         check();
         for (Path tablespace : tablespaces) {

@@ -11,22 +11,25 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * The {@code pg_wal} of a data directory. A segment's name is timeline, then the upper and the
- * lower part of its number, eight hexadecimal digits each (PostgreSQL, xlog_internal.h,
- * XLogFileName).
+ * The {@code pg_wal} directory of a data directory. A segment's name consists of the timeline and
+ * the upper and lower parts of the segment number, each as eight hexadecimal digits (PostgreSQL,
+ * xlog_internal.h, XLogFileName).
  */
 record WalFolder(Path path) {
 
     private static final long HIGH_PART = 1L << 32;
 
-    /** The newest timeline that it has segments of; empty when it has none. */
+    /** Returns the highest timeline that has segments here, or empty if there are no segments. */
     OptionalInt timeline() {
         return segments().stream()
                 .mapToInt(file -> Integer.parseUnsignedInt(name(file).substring(0, 8), 16))
                 .max();
     }
 
-    /** The segment that a position lies in, where it is there. */
+    /**
+     * Returns the name of the segment that contains the position, or empty if that file does not
+     * exist.
+     */
     Optional<String> segment(int timeline, Lsn lsn) {
         List<Path> segments = segments();
         if (segments.isEmpty()) {
@@ -46,7 +49,10 @@ record WalFolder(Path path) {
         }
     }
 
-    /** The last segment from there on; servers make some ahead, which are still empty. */
+    /**
+     * Returns the name of the last segment on the same timeline. It may be preallocated and still
+     * empty.
+     */
     String last(String segment) {
         String timeline = segment.substring(0, 8);
         return segments().stream()
@@ -55,7 +61,7 @@ record WalFolder(Path path) {
                 .reduce(segment, (one, other) -> one.compareTo(other) < 0 ? other : one);
     }
 
-    /** The segments of a timeline. */
+    /** Returns the segments of a timeline, newest first. */
     List<Path> newestFirst(int timeline) {
         return segments().stream()
                 .filter(file -> name(file).startsWith("%08X".formatted(timeline)))

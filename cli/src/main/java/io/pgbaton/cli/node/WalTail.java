@@ -11,7 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Ends a stopped standby's WAL at a fork, and keeps what followed in files that end in {@code
+ * Truncates a stopped standby's WAL at a fork, and saves the rest in files that end in {@code
  * .past-fork}. Each step can be repeated after a crash.
  *
  * <p>Servers reuse old segments under future names, so a segment counts only if its page header has
@@ -73,7 +73,8 @@ final class WalTail {
                 Files.copy(segment, aside, StandardCopyOption.REPLACE_EXISTING);
                 DataDirectory.sync(aside);
             }
-            // Whatever it is: the new primary has the valid WAL from here on.
+            // Zero the rest even if it holds no record: the new primary has the valid WAL from here
+            // on.
             ByteBuffer zeros = ByteBuffer.allocate((int) size - offset);
             while (zeros.hasRemaining()) {
                 file.write(zeros, offset + (long) zeros.position());
@@ -83,7 +84,10 @@ final class WalTail {
         }
     }
 
-    /** Whether a record header follows that links back to a position shortly before the fork. */
+    /**
+     * Returns whether a record header at the offset links back to a position shortly before the
+     * fork.
+     */
     private static boolean hasRecord(ByteBuffer wal, long start, int offset) {
         int page = wal.getInt(PAGE_SIZE);
         int header = offset % page == 0 ? offset + SHORT_HEADER : offset;

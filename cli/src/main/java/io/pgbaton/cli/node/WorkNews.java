@@ -9,22 +9,22 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Goes on telling what a node does to its data while it works: who says nothing for long has
- * stopped, and is restarted. Ends the work where nobody wants it any more.
+ * Reports progress periodically while a node works on its data, because a node that stops reporting
+ * for long is considered stuck and is restarted. Interrupts the work if it is canceled.
  *
- * @param told for people on this host
- * @param put for the store
- * @param over whether the work is not wanted any more
+ * @param told prints a progress message on this host
+ * @param put stores a progress message in etcd
+ * @param over whether the request for the work was canceled or has changed
  */
 record WorkNews(Consumer<String> told, Consumer<String> put, BooleanSupplier over) {
 
     private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
-     * Works, and tells it. What stands against it may pass, or is for a person: it is said, and
-     * stays so for some seconds.
+     * Runs the work and reports its progress. A failure may be temporary or may need an operator,
+     * so it is not thrown but reported as the node's status for several seconds.
      *
-     * @param work is handed what it can tell of its progress to
+     * @param work the work, which receives a callback for its progress messages
      */
     void during(String doing, Consumer<Consumer<String>> work) {
         Telling telling = new Telling(doing, Thread.currentThread());
@@ -37,7 +37,7 @@ record WorkNews(Consumer<String> told, Consumer<String> put, BooleanSupplier ove
         } finally {
             thread.interrupt();
             join(thread);
-            // If the work was ended, that is over.
+            // Clear the interrupt that may have canceled the work.
             Thread.interrupted();
         }
     }
@@ -49,12 +49,12 @@ record WorkNews(Consumer<String> told, Consumer<String> put, BooleanSupplier ove
                 thread.join();
                 joined = true;
             } catch (InterruptedException e) {
-                // The work was ended just now; its thread ends by itself.
+                // The reporting thread has just canceled the work, and is about to end.
             }
         }
     }
 
-    /** Goes on telling while another thread works. */
+    /** Stores the current progress message periodically while another thread does the work. */
     private final class Telling implements Runnable {
 
         private final Thread worker;

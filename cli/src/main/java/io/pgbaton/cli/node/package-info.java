@@ -1,4 +1,4 @@
-/** What runs on a database host, before its PostgreSQL starts. */
+/** {@code pgbaton node prepare}, which runs on a database host before PostgreSQL starts. */
 @NullMarked
 package io.pgbaton.cli.node;
 

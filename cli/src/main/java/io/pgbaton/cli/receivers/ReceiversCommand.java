@@ -32,7 +32,7 @@ public final class ReceiversCommand implements Callable<Integer> {
         this.top = top;
     }
 
-    /** With its subcommands. */
+    /** Returns this command with its subcommands. */
     public static CommandLine line(Pgbaton top) {
         return new CommandLine(new ReceiversCommand(top))
                 .addSubcommand(new RemoveCommand(top))
@@ -40,10 +40,10 @@ public final class ReceiversCommand implements Callable<Integer> {
     }
 
     /**
-     * A receiver as it is printed.
+     * One receiver in the command's output.
      *
-     * @param clusters whose alerts it is told of; empty: all
-     * @param trouble why its file does not read
+     * @param clusters the clusters whose alerts it receives; empty for all
+     * @param trouble why its stored definition is invalid; null if it is valid
      */
     record Line(
             String receiver,
@@ -70,7 +70,7 @@ public final class ReceiversCommand implements Callable<Integer> {
         }
     }
 
-    /** Nobody is declared under that name. */
+    /** Returns the error for an unknown receiver name, which lists the known ones. */
     static Trouble unknown(Store store, String name) {
         List<String> known =
                 store.list(ReceiverKeys.declaredPrefix()).entries().stream()

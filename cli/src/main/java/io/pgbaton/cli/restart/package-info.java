@@ -1,4 +1,4 @@
-/** Rolling restarts. */
+/** {@code pgbaton restart}: rolling restarts. */
 @NullMarked
 package io.pgbaton.cli.restart;
 

@@ -21,7 +21,7 @@ public final class SiteCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // picocli injects the spec.
     private SiteCommand() {}
 
-    /** The command with its own commands. */
+    /** Returns this command with its subcommands. */
     public static CommandLine line(Pgbaton top) {
         return new CommandLine(new SiteCommand())
                 .addSubcommand(new SiteStatusCommand(top))

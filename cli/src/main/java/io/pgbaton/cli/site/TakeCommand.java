@@ -108,7 +108,7 @@ final class TakeCommand extends ClusterCommand {
         return ended;
     }
 
-    /** Once, unless what was shown has changed into a refusal. */
+    /** Prints the pre-flight checks the first time, and again if the request is refused. */
     private void report(SiteTake order) {
         if (!top().json() && (!reported || order.state() == SiteTake.State.REFUSED)) {
             steps.checks(order.checks());

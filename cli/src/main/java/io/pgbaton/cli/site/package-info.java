@@ -1,4 +1,4 @@
-/** Shows the two sites of a cluster, and moves the writes between them. */
+/** {@code pgbaton site}: shows the two sites of a cluster, and changes which one is active. */
 @NullMarked
 package io.pgbaton.cli.site;
 

@@ -6,7 +6,10 @@ import io.pgbaton.operations.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Who came back in this epoch, what that cost, and who has yet to be recloned. */
+/**
+ * Formats the status lines for nodes that rejoined in this epoch, with the data that they lost, and
+ * for nodes that must still be re-cloned.
+ */
 final class ReturnLines {
 
     private ReturnLines() {}

@@ -68,7 +68,10 @@ public final class StatusCommand implements Callable<Integer> {
         return reader().read(store, top.cluster(store));
     }
 
-    /** The first look that finds it well, or the last one. etcd may be away in between. */
+    /**
+     * Polls until the cluster is healthy or the time is up, and returns the last status. Tolerates
+     * an etcd outage before the last poll.
+     */
     private ClusterStatus awaited(Store store, Duration patience) {
         Instant end = top.external().clock().instant().plus(patience);
         while (true) {

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a {@link ClusterStatus} to a person. */
+/** Formats a {@link ClusterStatus} as text. */
 final class StatusText {
 
     static final String NO_QUORUM =
@@ -55,7 +55,10 @@ final class StatusText {
         return String.join("\n\n", parts);
     }
 
-    /** What a person wants to know first; the web page begins with it as well. */
+    /**
+     * Returns the opening lines: whether clients can write, and what one more failure would do. The
+     * web page starts with the same text.
+     */
     private static List<String> summary(ClusterStatus status) {
         List<String> lines = new ArrayList<>();
         lines.add(Headline.of(status).text());
@@ -166,7 +169,7 @@ final class StatusText {
         if (refusal != null) {
             lines.add(refusal(refusal, status));
         }
-        // What is refused stands above, with more about it.
+        // Skip the alert for the refusal, which is already shown above in more detail.
         status.alerts().stream()
                 .filter(alert -> refusal == null || !refusal.veto().equals(alert.alert()))
                 .map(

@@ -1,4 +1,7 @@
-/** The status of a cluster: gathered from etcd and the monitors, merged, and shown. */
+/**
+ * {@code pgbaton status}: combines a cluster's state from etcd and the health-monitors, and prints
+ * it.
+ */
 @NullMarked
 package io.pgbaton.cli.status;
 

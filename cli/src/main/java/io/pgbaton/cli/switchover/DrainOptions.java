@@ -30,7 +30,7 @@ final class DrainOptions {
     private boolean terminate;
 
     /**
-     * Returns what the request is to carry, or null if neither option is given.
+     * Returns the drain settings for the switchover request, or null if neither option is given.
      *
      * @throws WrongUsage if the timeout is out of range
      */

@@ -10,10 +10,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** {@code --measure} and what goes with it; a mixin. */
+/** The {@code --measure} option of a switchover, and its related options; a mixin. */
 final class MeasureOptions {
 
-    /** No default of the option: picocli would expand a {@code $} in a password. */
+    /**
+     * The environment variable for {@code --through}. It is not declared as the option's default,
+     * because picocli would expand a {@code $} in a password.
+     */
     private static final String VARIABLE = "PGBATON_THROUGH";
 
     @Option(
@@ -48,9 +51,9 @@ final class MeasureOptions {
     private @Nullable Integer maxFailed;
 
     /**
-     * Whether it is asked for.
+     * Returns whether {@code --measure} was given.
      *
-     * @throws WrongUsage where it is not, and one of its options is given
+     * @throws WrongUsage if a related option was given without it
      */
     boolean wanted() {
         if (!measure && (through != null || maxGap != null || maxFailed != null)) {
@@ -61,7 +64,7 @@ final class MeasureOptions {
     }
 
     /**
-     * @throws WrongUsage where one can never be kept
+     * @throws WrongUsage if a limit is impossible to meet
      */
     Limits limits() {
         if (maxGap != null && maxGap.toMillis() < 1) {
@@ -75,7 +78,7 @@ final class MeasureOptions {
     }
 
     /**
-     * @throws WrongUsage where none is named, or it does not read
+     * @throws WrongUsage if the client connection string is missing or invalid
      */
     Door door(Map<String, String> environment) {
         String text = through == null ? environment.getOrDefault(VARIABLE, "") : through;

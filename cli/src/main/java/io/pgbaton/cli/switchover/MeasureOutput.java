@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells a person, or with {@code --json} a program, of a switchover that is measured. */
+/** Prints the progress and results of {@code switchover --measure}, as text or as JSON. */
 final class MeasureOutput implements Measurement.Listener {
 
     private final Pgbaton top;
@@ -38,7 +38,7 @@ final class MeasureOutput implements Measurement.Listener {
         }
     }
 
-    /** How it ended; the exit status. */
+    /** Prints the measurements and returns the exit status. */
     int end(MeasuredSwitchover measured) {
         if (top.json()) {
             top.printJson(measured);

@@ -3,19 +3,23 @@ package io.pgbaton.cli.switchover;
 import java.time.Duration;
 import java.util.function.IntSupplier;
 
-/** Lets a command tidy up and say its last line after Ctrl-C or SIGTERM. */
+/** Lets a command clean up and print its result after Ctrl-C or SIGTERM. */
 final class OrderlyEnd {
 
-    /** More than stopping the writers and dropping their table may take. */
+    /**
+     * How long the shutdown waits: longer than it can take to stop the writers and drop their
+     * table.
+     */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private OrderlyEnd() {}
 
     /**
-     * Runs it on this thread, which ends the process afterwards as always.
+     * Runs the work on this thread. A shutdown signal interrupts the work and waits for this
+     * thread, which then ends the process as usual.
      *
-     * @param interrupt has it return soon; called on another thread
-     * @return its exit status
+     * @param interrupt makes the work return soon; called on another thread
+     * @return the work's exit status
      */
     static int around(IntSupplier work, Runnable interrupt) {
         Thread worker = Thread.currentThread();
@@ -36,7 +40,7 @@ final class OrderlyEnd {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException e) {
-                // It runs already, and waits for this thread.
+                // The hook is already running, and waits for this thread.
             }
         }
     }

@@ -60,7 +60,7 @@ public final class SwitchoverCommand extends ClusterCommand {
 
     @Mixin private final Author author = new Author();
 
-    /** Both are there once --measure is checked. */
+    /** With --measure, {@link #check} sets this field and {@link #limits}. */
     private @Nullable Door door;
 
     private @Nullable Limits limits;
@@ -143,7 +143,10 @@ public final class SwitchoverCommand extends ClusterCommand {
         return ended;
     }
 
-    /** An older coordinator writes its answer without the fields that it does not know. */
+    /**
+     * Warns if the coordinator ignored the drain options. An older coordinator omits the fields
+     * that it does not know from its response.
+     */
     private void warnIfOptionsWereIgnored(@Nullable SwitchoverRequest answer) {
         if (answer != null && answer.drain() == null && draining.drain() != null) {
             top().err()

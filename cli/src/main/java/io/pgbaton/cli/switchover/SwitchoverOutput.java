@@ -7,7 +7,7 @@ import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import java.util.Optional;
 
-/** Tells a person, or with {@code --json} a program, of a switchover. */
+/** Prints the pre-flight report, progress and result of a switchover, as text or as JSON. */
 final class SwitchoverOutput {
 
     private final Pgbaton top;
@@ -21,7 +21,7 @@ final class SwitchoverOutput {
         this.steps = new JournalSteps(top);
     }
 
-    /** Whether a dry run found nothing against it. */
+    /** Returns whether a dry run found no blockers. */
     boolean could(SwitchoverRequest checked) {
         SwitchoverReport report = checked.report();
         return checked.state() == SwitchoverRequest.State.CHECKED
@@ -29,13 +29,13 @@ final class SwitchoverOutput {
                 && report.objections().isEmpty();
     }
 
-    /** What is new since the last look. */
+    /** Prints the report and the journal steps that are new since the previous call. */
     void progress(SwitchoverRequest request, Optional<Journal> journal) {
         report(request);
         journal.filter(j -> j.epoch().equals(request.epoch())).ifPresent(steps::tell);
     }
 
-    /** The pre-flight report, once. */
+    /** Prints the pre-flight report, unless it was already printed. */
     void report(SwitchoverRequest request) {
         SwitchoverReport report = request.report();
         if (reported || report == null || top.json()) {
@@ -52,7 +52,7 @@ final class SwitchoverOutput {
         steps.checks(report.checks());
     }
 
-    /** How it ended; the exit status. */
+    /** Prints the result and returns the exit status. */
     int end(SwitchoverRequest request) {
         boolean good = request.state() == SwitchoverRequest.State.DONE || could(request);
         if (top.json()) {

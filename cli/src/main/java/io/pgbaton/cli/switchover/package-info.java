@@ -1,4 +1,4 @@
-/** Asks for a planned switchover, and follows it to its end. */
+/** {@code pgbaton switchover}: requests a planned switchover and waits for its result. */
 @NullMarked
 package io.pgbaton.cli.switchover;
 

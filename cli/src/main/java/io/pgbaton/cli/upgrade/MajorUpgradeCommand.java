@@ -19,7 +19,7 @@ public final class MajorUpgradeCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // picocli injects the spec.
     private MajorUpgradeCommand() {}
 
-    /** The command with its own commands. */
+    /** Returns this command with its subcommands. */
     public static CommandLine line(Pgbaton top) {
         return new CommandLine(new MajorUpgradeCommand())
                 .addSubcommand(new GrantsCommand(top))

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A major version of PostgreSQL, as people write it: 18, or 18.1. */
+/** Parses a PostgreSQL version such as 18 or 18.1, and returns the major version. */
 final class MajorVersion implements ITypeConverter<Integer> {
 
     private static final Pattern WRITTEN = Pattern.compile("([1-9][0-9])(\\.[0-9]+)?");

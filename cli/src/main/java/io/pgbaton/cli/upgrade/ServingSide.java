@@ -14,21 +14,21 @@ import io.pgbaton.operations.orders.SiteOrders;
 import io.pgbaton.operations.upgrade.UpgradeSurvey;
 
 /**
- * A cluster that is to get a later major version.
+ * The current state of a cluster that is to be upgraded to a later major version.
  *
- * @param yaml its file, as it is in force
- * @param primary its sealed one
- * @param survey what that said
+ * @param yaml the current cluster file
+ * @param primary the primary of the latest sealed epoch
+ * @param survey the results of the pre-flight checks on that primary
  */
 record ServingSide(ClusterSpec spec, String yaml, String primary, UpgradeSurvey survey) {
 
     private static final String INSTEAD = "pg_upgrade, as Patroni's manual has it";
 
     /**
-     * Asks its primary.
+     * Reads the cluster from etcd and runs the pre-flight checks on its primary.
      *
-     * @param to the version that it is to have
-     * @throws Trouble where it cannot be asked, or has that version
+     * @param to the target major version
+     * @throws Trouble if the primary cannot be queried, or already runs that version or a later one
      */
     static ServingSide of(Store store, String cluster, int to) {
         DeclaredFile declared = DeclaredFile.of(store, cluster);
@@ -56,7 +56,9 @@ record ServingSide(ClusterSpec spec, String yaml, String primary, UpgradeSurvey 
         return new ServingSide(spec, declared.inForce().orElseThrow().yaml(), primary, survey);
     }
 
-    /** The file of the new servers, where they are to stand on the same hosts. */
+    /**
+     * Returns the cluster file for the new servers, placing them on the same hosts as the old ones.
+     */
     String next(int to) {
         return new OtherSide(survey.major(), to).file(yaml);
     }

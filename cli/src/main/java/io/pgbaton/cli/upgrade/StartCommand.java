@@ -109,9 +109,9 @@ final class StartCommand extends ClusterCommand {
     }
 
     /**
-     * What can be said before it begins; also the JSON.
+     * The results of the pre-flight checks, as printed with {@code --json}.
      *
-     * @param rehearsal the newest one; null: there was none
+     * @param rehearsal the latest rehearsal; null if there was none
      */
     record Outlook(
             String version, List<UpgradeFinding> findings, @Nullable UpgradeRehearsal rehearsal) {}

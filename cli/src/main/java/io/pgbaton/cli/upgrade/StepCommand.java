@@ -20,7 +20,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A step of a major upgrade that has begun: asked for, and followed to its end. */
+/**
+ * A command that requests a step of a major upgrade in progress, and waits for that step to end.
+ */
 abstract class StepCommand extends ClusterCommand {
 
     @Mixin private final Author author = new Author();
@@ -29,7 +31,7 @@ abstract class StepCommand extends ClusterCommand {
         super(top);
     }
 
-    /** The sides change places. */
+    /** A switchover or switchback, which makes the inactive side the active one. */
     abstract static class Exchange extends StepCommand {
 
         private final boolean back;
@@ -109,7 +111,10 @@ abstract class StepCommand extends ClusterCommand {
             super(top);
         }
 
-        /** Only where it would be done: what stands against it is said by whoever is asked. */
+        /**
+         * Asks for confirmation only if the upgrade can be finished. Otherwise the request that
+         * follows reports why it cannot.
+         */
         @Override
         void confirm(UpgradeOrders upgrades, String cluster) {
             Optional<MajorUpgrade> order =
@@ -144,7 +149,7 @@ abstract class StepCommand extends ClusterCommand {
         }
     }
 
-    /** Has a person answer for what is lost; for most steps there is nothing. */
+    /** Asks the user to confirm a step that deletes data. By default, does nothing. */
     void confirm(UpgradeOrders upgrades, String cluster) {}
 
     abstract MajorUpgrade ask(UpgradeOrders upgrades, String by);

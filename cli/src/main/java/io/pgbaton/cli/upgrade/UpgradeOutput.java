@@ -10,7 +10,7 @@ import io.pgbaton.operations.orders.UpgradeOrders;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Tells how far a major upgrade is while a command waits for it, and where it leaves it. */
+/** Prints the progress of a major upgrade while a command waits for it, and the resulting state. */
 final class UpgradeOutput {
 
     private final Pgbaton top;
@@ -25,7 +25,7 @@ final class UpgradeOutput {
         this.progress = new Progress(top);
     }
 
-    /** What is new since the last look. */
+    /** Prints the current step if it has changed, and updates the progress bar. */
     void progress(MajorUpgrade order) {
         String doing = order.answer();
         if (doing != null) {
@@ -34,7 +34,7 @@ final class UpgradeOutput {
         progress.percent(() -> copied(order));
     }
 
-    /** Of the base backups that run now, that which is the least far. */
+    /** Returns the lowest percentage completed among the running base backups. */
     private Optional<Integer> copied(MajorUpgrade order) {
         if (order.state() != State.BUILDING) {
             return Optional.empty();
@@ -45,12 +45,12 @@ final class UpgradeOutput {
                     .filter(Objects::nonNull)
                     .min(Integer::compare);
         } catch (StoreUnavailable e) {
-            // The next look tells.
+            // The next poll will retry.
             return Optional.empty();
         }
     }
 
-    /** How it ended; the exit status. */
+    /** Prints the result and returns the exit status. */
     int end(MajorUpgrade order, boolean good) {
         progress.percent(Optional::empty);
         if (top.json()) {

@@ -12,16 +12,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that {@code pgbaton major-upgrade status} shows; also its JSON.
+ * The output of {@code pgbaton major-upgrade status}, also used as its JSON.
  *
- * @param serves the major version that takes the writes
- * @param text how far it is
- * @param behind how many bytes of log the other side lacks; null: nobody says
- * @param step what has the sides change places: {@code switchover} or {@code switchback}
- * @param possible whether that can be run now
- * @param against why not, where more than the state stands against it
- * @param compared how many tables are known to have the same rows; null: nobody says
- * @param nodes of the side that does not serve
+ * @param serves the active major version
+ * @param text a description of the upgrade's progress
+ * @param behind the replication lag of the inactive side, in bytes of WAL; null if unknown
+ * @param step the command that makes the inactive side active: {@code switchover} or {@code
+ *     switchback}
+ * @param possible whether that command can be run now
+ * @param against the blockers of that command, apart from the upgrade's state
+ * @param compared how many tables are known to have identical rows; null if unknown
+ * @param nodes the nodes of the inactive side
  */
 record UpgradeReport(
         String cluster,
@@ -37,20 +38,20 @@ record UpgradeReport(
         SideLook.@Nullable Compared compared,
         List<NodeLine> nodes) {
 
-    /** While there are servers on both sides that are to have the same data. */
+    /** The states in which both sides have servers that are meant to hold the same data. */
     static final Set<State> PAIRED =
             Set.of(State.BUILDING, State.FOLLOWING, State.ASKED, State.EXCHANGED);
 
     /**
-     * A node.
+     * The status of one node of the inactive side.
      *
-     * @param percent how much of its base backup is there; null: it takes none now
+     * @param percent the progress of its base backup; null if none is running
      */
     record NodeLine(String node, String doing, @Nullable Integer percent) {}
 
     /**
-     * @param told what the nodes have told of it, by their names
-     * @param look what the servers say
+     * @param told the progress that the nodes have reported, by node name
+     * @param look the replication status queried from the servers
      */
     static UpgradeReport of(
             String cluster, MajorUpgrade order, Map<String, UpgradedNode> told, SideLook look) {
@@ -76,7 +77,10 @@ record UpgradeReport(
                 nodes);
     }
 
-    /** Whom it waits for is left out where each node tells that itself. */
+    /**
+     * Returns the description of the upgrade's progress. Omits which node the upgrade is waiting
+     * for if every node's own line shows that.
+     */
     private static String text(
             MajorUpgrade order, Map<String, UpgradedNode> told, List<NodeLine> nodes) {
         String answer = String.valueOf(order.answer());

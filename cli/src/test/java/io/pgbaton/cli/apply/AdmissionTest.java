@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files that are good by themselves, and wrong beside what is declared already. */
+/**
+ * Tests cluster files that are valid in isolation but conflict with what is already stored in etcd.
+ */
 class AdmissionTest {
 
     @TempDir Path folder;
@@ -62,7 +64,10 @@ class AdmissionTest {
         assertThat(console.err()).contains("pool rw: its ", reason);
     }
 
-    /** Whatever the databases are called: it writes to one primary. */
+    /**
+     * A pgpool writes to a single primary, so clusters cannot share it even with different database
+     * names.
+     */
     @Test
     void shouldRefuseAPgpoolThatAnotherClusterLeads() throws IOException {
         // Given

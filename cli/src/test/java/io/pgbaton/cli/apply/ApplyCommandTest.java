@@ -151,7 +151,7 @@ class ApplyCommandTest {
                 .isEqualTo(Samples.YAML);
     }
 
-    /** Its file names no nodes. */
+    /** The file of a Patroni cluster lists no nodes. */
     @Test
     void shouldTakeAnotherFileOfAClusterThatPatroniRuns() throws IOException {
         // Given
@@ -237,7 +237,10 @@ class ApplyCommandTest {
                                 + " commits and a failover need 1");
     }
 
-    /** The decider drops it from the rule, while a pending one counts as well. */
+    /**
+     * The pending rule also counts, and has enough voters left. The decider then drops the removed
+     * node from it.
+     */
     @Test
     void shouldRemoveAVoterWhereEnoughOthersAreLeft() throws IOException {
         // Given
@@ -255,7 +258,7 @@ class ApplyCommandTest {
                 .doesNotContain("name: pg1");
     }
 
-    /** The journal of epoch 2 is open still: epoch 1 is what is sealed. */
+    /** The journal of epoch 2 is still open, so the latest sealed epoch is 1. */
     @ParameterizedTest
     @CsvSource({
         "pg1, pg1 takes the writes in epoch 1",
@@ -276,7 +279,10 @@ class ApplyCommandTest {
         assertThat(console.err()).contains(reason);
     }
 
-    /** Neither the old topology nor the new journal speaks against the removal of pg2. */
+    /**
+     * If the old topology were read together with the new journal, neither would block the removal
+     * of pg2.
+     */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void shouldRefuseToRemoveWhoBecomesPrimaryBetweenTwoReads(int reads) throws IOException {

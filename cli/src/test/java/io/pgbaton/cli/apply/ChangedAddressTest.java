@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code apply} on a host without password files, where every connection is refused. */
+/** Tests {@code apply} on a host without password files, where every connection is refused. */
 class ChangedAddressTest {
 
     private static final String TYPO = Samples.YAML.replace("127.0.0.12", "127.0.0.120");

@@ -18,7 +18,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code pgbaton apply --recover}: etcd has lost what the nodes have on record. */
+/**
+ * Tests {@code pgbaton apply --recover}, which is used when etcd has lost state that the nodes
+ * still have.
+ */
 class RecoveryConsentTest {
 
     @TempDir Path folder;
@@ -75,7 +78,10 @@ class RecoveryConsentTest {
         assertThat(console.store.get(Key.consent("orders"))).isEmpty();
     }
 
-    /** It was told before the file was applied, and says what to run. */
+    /**
+     * The refusal was stored before the file was applied. It is still printed, because it says what
+     * to run.
+     */
     @Test
     void shouldTellAtOnceThatConsentIsMissing() throws IOException {
         // Given

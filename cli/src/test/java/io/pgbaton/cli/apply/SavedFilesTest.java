@@ -17,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files as editors save them. */
+/**
+ * Tests cluster files with the encodings, line endings and multiple documents that editors produce.
+ */
 class SavedFilesTest {
 
     @TempDir Path folder;

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is found on servers is tried on real ones (CheckIT). */
+/**
+ * Tests the options and output of {@code pgbaton check}. CheckIT tests its findings on real
+ * servers.
+ */
 class CheckCommandTest {
 
     private final CommandConsole console = new CommandConsole();

@@ -217,7 +217,9 @@ class FailoverCommandTest {
         return console.run(args.toArray(String[]::new));
     }
 
-    /** A decider that finds this, and executes what is ordered. */
+    /**
+     * Simulates a decider that returns this pre-flight report and executes the requested failover.
+     */
     private void decides(FailoverReport found) {
         console.whileWaiting =
                 () ->

@@ -91,7 +91,7 @@ class KeysCommandTest {
                 .isEqualTo(Samples.topology());
     }
 
-    /** He goes by what he has read before. */
+    /** The decider would otherwise keep acting on state that it read before the restore. */
     @Test
     void shouldEndTheTermOfWhoeverDecides() throws IOException {
         // Given

@@ -30,7 +30,7 @@ class BaseBackupTest {
 
     @Test
     void shouldKnowHowFarItIsWhileItRuns() throws Exception {
-        // Given: it waits until somebody has looked
+        // Given: a pg_basebackup that waits until the test has read its progress
         program(
                 """
                 echo '     7/23021 kB (0%), 0/1 tablespace (/data/base/5/1249)' >&2

@@ -30,7 +30,7 @@ class ControlFileTest {
                 .containsExactly(new DataDirectory.Setting("max_locks_per_transaction", "64"));
     }
 
-    /** As pg_controldata prints it. */
+    /** Parses a control file in the output format of pg_controldata. */
     private static ControlFile control(int connections, int locks) {
         return ControlFile.parse(
                 """

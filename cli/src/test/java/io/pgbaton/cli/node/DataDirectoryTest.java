@@ -61,7 +61,7 @@ class DataDirectoryTest {
         assertThat(folder).isDirectoryNotContaining(path -> !path.equals(data));
     }
 
-    /** H5: until the seal they may be the last that have what was acknowledged. */
+    /** H5: until the seal, the old data may be the last copy of acknowledged commits. */
     @Test
     void shouldKeepTheOldDataWhereACopyTakesTheirPlaceBeforeTheSeal() throws IOException {
         // Given
@@ -80,7 +80,7 @@ class DataDirectoryTest {
                 .contains("pgbaton.promised = '4_77'");
     }
 
-    /** Whatever is exchanged later: what was there first stays. */
+    /** The data from before the first exchange is kept, however many exchanges follow. */
     @Test
     void shouldKeepTheOldestDataWhereItIsExchangedAgain() throws IOException {
         // Given
@@ -101,7 +101,7 @@ class DataDirectoryTest {
                 .contains("pgbaton.promised = '4_77'");
     }
 
-    /** A restore in place is taken back, whatever it had come to. */
+    /** An in-place restore can be canceled whether or not the restored data is already in place. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldHaveTheDataBackThatACopyHasTakenThePlaceOf(boolean finished) throws IOException {
@@ -145,7 +145,7 @@ class DataDirectoryTest {
         assertThat(folder.resolve("data.pgbaton-before-2")).isDirectory();
     }
 
-    /** A source has certificates, memory and addresses of its own. */
+    /** The source's certificates, memory settings and addresses must not replace the node's. */
     @Test
     void shouldKeepWhatIsTheNodesOwn() throws IOException {
         // Given
@@ -171,7 +171,9 @@ class DataDirectoryTest {
         assertThat(autoConf().get("recovery_target_time")).isNull();
     }
 
-    /** ALTER SYSTEM writes in the database's encoding, and people write without quotes. */
+    /**
+     * ALTER SYSTEM writes values in the database's encoding, and manual edits may omit the quotes.
+     */
     @Test
     void shouldKeepTheSettingsOfADatabaseInLatin1() throws IOException {
         // Given
@@ -192,7 +194,7 @@ class DataDirectoryTest {
                 .contains("log_line_prefix = 'Köln %m '\n", "work_mem = '64MB'\n", utf8);
     }
 
-    /** A rewind deletes what the source does not have, and a base backup everything. */
+    /** A rewind deletes files that the source does not have, and a re-clone deletes all files. */
     @Test
     void shouldKeepWhatSomebodyHasPutThereHoweverLargeItIs() throws IOException {
         // Given
@@ -215,7 +217,7 @@ class DataDirectoryTest {
         assertThat(data.resolve("postgresql.conf")).hasContent("port = 5432");
     }
 
-    /** The folder that it leads to is on the disk that has room for the data. */
+    /** The link's target is on the disk that has enough space for the data. */
     @Test
     void shouldReplaceTheDataWhereALinkLeadsTo() throws IOException {
         // Given
@@ -237,7 +239,7 @@ class DataDirectoryTest {
         assertThat(folder).isDirectoryNotContaining("glob:**pgbaton*");
     }
 
-    /** A disk for the log alone, say. */
+    /** An example of such a mount point is a dedicated disk for WAL. */
     @Test
     void shouldFindAMountPointInTheData() throws IOException {
         // Given
@@ -263,7 +265,9 @@ class DataDirectoryTest {
         assertThat(directory.promise()).isEqualTo(Promise.parse("5_90"));
     }
 
-    /** I12 [T11]: stopped half-way it cannot start, and has forgotten nothing. */
+    /**
+     * I12 [T11]: after an interrupted run, the server cannot start and the promise is preserved.
+     */
     @Test
     void shouldLeaveNothingToStartWhileItIsWorkedOn() throws IOException {
         // When
@@ -328,7 +332,7 @@ class DataDirectoryTest {
         return AutoConf.parse(Files.readString(data.resolve("postgresql.auto.conf")));
     }
 
-    /** What a rewind does: the source's settings, no signal. */
+    /** Simulates a rewind, which leaves the source's settings and no signal file. */
     private void copiedFromTheSource(String promise) throws IOException {
         Path work = directory.work();
         Files.writeString(work.resolve("postgresql.conf"), "port = 9999\n");

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** On made-up files; {@code MidPromotionIT} of the lab kills a real server in mid-promotion. */
+/**
+ * Tests with fabricated files. The lab's {@code MidPromotionIT} kills a real server in
+ * mid-promotion.
+ */
 class HalfPromotionTest {
 
     private static final Fork FORK = new Fork(3, Lsn.parse("0/3000148"), null);
@@ -62,7 +65,7 @@ class HalfPromotionTest {
         assertThat(new HalfPromotion(new DataDirectory(empty), FORK).found(binaries)).isFalse();
     }
 
-    /** PostgreSQL would go on with the newest timeline that it finds a history of. */
+    /** PostgreSQL would follow the newest timeline for which it finds a history file. */
     @Test
     void shouldForgetTheTimelineThatNobodyHas() throws IOException {
         // Given

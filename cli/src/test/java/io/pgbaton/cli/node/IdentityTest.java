@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The primary's database is 7000. */
+/** Tests the system identifier check against a primary whose identifier is 7000. */
 class IdentityTest {
 
     private final ClusterSpec spec = ClusterSpecReader.read(Samples.YAML, "cluster.yaml");
@@ -46,7 +46,10 @@ class IdentityTest {
         assertThatCode(this::check).doesNotThrowAnyException();
     }
 
-    /** A crash may leave no control file that reads: a base backup is what helps then. */
+    /**
+     * A crash may leave the control file unreadable. A base backup must then be allowed to replace
+     * the data.
+     */
     @Test
     void shouldNotKeepWhatNobodyCanRead() throws IOException {
         program("pg_controldata", "exit 1");

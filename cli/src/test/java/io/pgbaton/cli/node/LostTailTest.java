@@ -21,7 +21,7 @@ class LostTailTest {
 
     private static final Lsn FORK = Lsn.parse("0/3000148");
 
-    /** As pg_waldump 17 writes them. */
+    /** Records in the output format of pg_waldump 17. */
     private static final String DUMP =
             """
             rmgr: Heap        len (rec/tot):     59/   187, tx:        748, lsn: 0/03000148, prev 0/03000110, desc: INSERT off: 12, flags: 0x00, blkref #0: rel 1663/5/16391 blk 0 FPW
@@ -54,7 +54,7 @@ class LostTailTest {
         assertThat(lost.transactions()).isZero();
     }
 
-    /** As pg_waldump 17 writes them. */
+    /** The error messages are those of pg_waldump 17. */
     @Test
     void shouldTellTheEndOfALogFromALogThatCannotBeRead() {
         // Given
@@ -84,7 +84,7 @@ class LostTailTest {
         assertThat(never).isEmpty();
     }
 
-    /** An abandoned candidate may have left the same timeline elsewhere. */
+    /** An abandoned candidate may have forked from the same timeline at another position. */
     @Test
     void shouldNotMindAnEpochThatWasNotSealed() {
         // Given
@@ -104,7 +104,7 @@ class LostTailTest {
         assertThat(forks).isEmpty();
     }
 
-    /** H5: it is followed before it is sealed. */
+    /** H5: a node may have to follow a candidate before its epoch is sealed. */
     @Test
     void shouldMindTheEpochThatIsFollowedAlthoughItIsNotSealed() {
         // Given

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A data directory that is a mount point is worked on in its place, and starts as little [T11]. */
+/**
+ * Tests a data directory that is a mount point. Its contents are moved within it, and no server can
+ * start on it meanwhile [T11].
+ */
 class MountedDirectoryTest {
 
     private static final List<String> FILES =
@@ -40,7 +43,10 @@ class MountedDirectoryTest {
         assertThat(mounted().promise()).isEqualTo(Promise.parse("4_77"));
     }
 
-    /** However far it had come: a file after the other moves, the version last. */
+    /**
+     * Files are moved back one at a time, {@code PG_VERSION} last. The run can be interrupted after
+     * any of them.
+     */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void shouldGoOnWhereARunStoppedThatPutItBack(int moved) throws IOException {

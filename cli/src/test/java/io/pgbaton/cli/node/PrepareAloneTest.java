@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No data directory is taken away from a server, or from another run that works on it. */
+/**
+ * Tests that {@code node prepare} never moves a data directory that a server or another run is
+ * using.
+ */
 class PrepareAloneTest {
 
     @TempDir private Path folder;

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A new node's empty data directory gets a base backup; a script stands in for pg_basebackup. */
+/**
+ * Tests that a new node's empty data directory gets a base backup. A script replaces pg_basebackup.
+ */
 class PrepareEmptyTest {
 
     private static final String BACKUP =
@@ -135,7 +137,7 @@ class PrepareEmptyTest {
                 .contains("pgbaton.promised = '3_7'", "127.0.0.12", "_pg3'", "pgbaton_none");
     }
 
-    /** All but the lock file, which stays. */
+    /** Returns all files except the lock file, which is never deleted. */
     private List<Path> files() throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(file -> !file.endsWith("data.pgbaton-lock")).sorted().toList();

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is named wrongly is neither renamed nor replaced. */
+/**
+ * Tests that {@code node prepare} neither renames nor replaces a directory when its arguments are
+ * wrong.
+ */
 class PrepareInputTest {
 
     @TempDir private Path folder;
@@ -73,7 +76,7 @@ class PrepareInputTest {
     }
 
     /**
-     * A mistyped name is not the primary's, so the primary's own data would be made a standby's.
+     * With a mistyped node name, the primary's own data would otherwise be turned into a standby.
      */
     @Test
     void shouldLeaveTheDataOfANodeAloneThatNobodyDeclared() throws IOException {
@@ -105,7 +108,7 @@ class PrepareInputTest {
                 .isEqualTo("pgbaton: pg2 starts as it is: it is the primary of epoch 2\n");
     }
 
-    /** Whoever started it without data would begin an empty cluster in its name. */
+    /** Starting the primary without data would create an empty cluster under its name. */
     @Test
     void shouldNotHandOnAnEmptyFolderAsThePrimary() throws IOException {
         // Given
@@ -145,7 +148,10 @@ class PrepareInputTest {
                                 + " copy the primary's\n");
     }
 
-    /** A killed server's process number may be anybody's by now, in a container at each start. */
+    /**
+     * Another process may have reused a killed server's process ID. In a container, IDs repeat at
+     * every start.
+     */
     @Test
     void shouldNotTakeAnotherProcessForTheServer() throws IOException {
         // Given

@@ -13,13 +13,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A seal that commits while the store is read. */
+/** Tests a seal that commits while {@code node prepare} reads etcd. */
 class PrepareSealTest {
 
     @TempDir private Path folder;
     private final CommandConsole console = new CommandConsole();
 
-    /** With the topology from before the seal and the journal from after it, it would be one. */
+    /**
+     * With the topology from before the seal and the journal from after it, the old primary would
+     * start as primary.
+     */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void shouldNeverTakeTheOldPrimaryForThePrimary(int reads) throws IOException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SiteTurnTest {
-    /** The far node answers, and meanwhile pg2 is promoted. */
+    /** While pg1 queries the other site's node, pg2 is promoted. */
     @Test
     void I8_shouldNotStartAPrimaryByWhatTheStoreSaidBeforeOthersWereAsked(@TempDir Path folder)
             throws IOException {

@@ -12,7 +12,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a base backup finds in its way on the other disks of a node. */
+/**
+ * Tests how a node's external tablespace and WAL directories are checked and emptied for a base
+ * backup.
+ */
 class VolumesTest {
 
     @TempDir private Path folder;
@@ -33,7 +36,7 @@ class VolumesTest {
         Path noted = folder.resolve("noted");
         Volumes.of(data).write(noted);
 
-        // When: the data are gone by now
+        // When: the data directory has been deleted
         DataDirectory.delete(data);
         Volumes volumes = Volumes.read(noted);
         volumes.empty();
@@ -45,7 +48,10 @@ class VolumesTest {
         assertThat(space).isDirectoryNotContaining("glob:**PG_17*");
     }
 
-    /** Data that were copied as files: their links lead to the original's log. */
+    /**
+     * In a data directory that was copied as files, the link still points to the original's WAL
+     * directory.
+     */
     @Test
     void shouldRefuseWhatAServerHasThatRuns() throws IOException {
         // Given

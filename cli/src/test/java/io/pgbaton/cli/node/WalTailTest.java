@@ -22,7 +22,10 @@ class WalTailTest {
 
     @TempDir private Path wal;
 
-    /** In the middle of a page, with a header that spans two pages, and at the start of a page. */
+    /**
+     * Tests a fork in the middle of a page, before a record header that spans two pages, and at the
+     * start of a page.
+     */
     @ParameterizedTest
     @CsvSource({"1000, 1000, 1008", "8184, 8184, 8216", "8192, 8216, 8224"})
     void shouldEndTheWalAtTheForkAndKeepWhatFollowed(int fork, int header, int link)
@@ -64,7 +67,7 @@ class WalTailTest {
         assertThat(wal).isDirectoryNotContaining("glob:**.past-fork");
     }
 
-    /** A segment that has nothing but the page headers of this segment number. */
+    /** Returns a segment that contains only the page headers of this segment number. */
     private static ByteBuffer segment(long number) {
         ByteBuffer bytes = ByteBuffer.allocate(SIZE).order(ByteOrder.nativeOrder());
         for (int page = 0; page < SIZE; page += PAGE) {

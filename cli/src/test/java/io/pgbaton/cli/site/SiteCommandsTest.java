@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The commands at site b, whose decider answers while they wait. */
+/** Tests the site commands at site b, with a simulated decider that responds while they wait. */
 class SiteCommandsTest {
     private static final Key<SiteTake> ORDER = Key.siteTake("orders");
     private static final SwitchoverReport.Check LOST =

@@ -277,7 +277,7 @@ class StatusCommandTest {
 
     @Test
     void shouldContactNoMonitorWithoutEtcdUnlessOneIsNamed() {
-        // Given: monitors answer at the lab's addresses
+        // Given: monitors respond at the lab's addresses
         console.store.away(true);
 
         // When

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code status} promises a failover only while the stored outlook applies. */
+/** Tests that {@code status} predicts a failover only while the stored outlook applies. */
 class StatusOutlookTest {
 
     private static final String PROMISE = "pg3 takes over";

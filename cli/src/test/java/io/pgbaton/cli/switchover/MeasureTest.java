@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What {@code switchover --measure} reads and prints. */
+/** Tests the options and output of {@code switchover --measure}. */
 class MeasureTest {
 
     private final CommandConsole console = new CommandConsole();

@@ -310,7 +310,7 @@ class SwitchoverCommandTest {
         return console.store.get(KEY).orElseThrow().value();
     }
 
-    /** One step of the decider each time the command waits. */
+    /** Simulates a decider that takes the next of these steps each time the command waits. */
     @SafeVarargs
     private void decides(UnaryOperator<SwitchoverRequest>... steps) {
         int[] next = {0};

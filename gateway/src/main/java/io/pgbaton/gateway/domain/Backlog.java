@@ -10,20 +10,23 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a receiver has still to be told: the difference between the alerts that stand and those that
- * it was told of. So an alert that came and went while nobody could tell it is not told at all, and
- * one whose end nobody saw is.
+ * Computes the notifications that are still due to a receiver: the difference between the firing
+ * alerts and those that it was notified of. An alert that fired and was resolved while nothing
+ * could be delivered is therefore never sent, but a resolution that happened while no gateway ran
+ * is.
  */
 public final class Backlog {
 
     private Backlog() {}
 
     /**
-     * Ends first, then what stands, the oldest first.
+     * Returns the pending notifications: resolutions first, then firing alerts, each with the
+     * oldest first.
      *
-     * @param standing the alerts of all clusters, by path
-     * @param told as the receiver was told them last, by path
-     * @param forgotten whether the receiver has forgotten an alert that it was told of
+     * @param standing the firing alerts of all clusters, by path
+     * @param told the alerts as last delivered to the receiver, by path
+     * @param forgotten whether the delivered alert with this path expires at the receiver and must
+     *     be resent
      */
     public static List<Message> of(
             ReceiverSpec receiver,
@@ -51,7 +54,10 @@ public final class Backlog {
         return messages;
     }
 
-    /** A text may change as often as it likes. */
+    /**
+     * Returns whether an alert is new, has fired again or has changed its severity. A changed text
+     * alone causes no notification.
+     */
     private static boolean news(StandingAlert alert, @Nullable StandingAlert told) {
         return told == null
                 || !told.since().equals(alert.since())

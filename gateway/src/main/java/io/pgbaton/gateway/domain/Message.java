@@ -9,37 +9,45 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * What a receiver is to be told of an alert.
+ * A notification to a receiver that an alert is firing or resolved.
  *
- * @param path the alert's own, below all alerts: its cluster first
- * @param alert as it stands, or as it stood when the receiver was told of it
- * @param over whether it has ended
+ * @param path the alert's etcd key relative to the prefix of all alerts, starting with the
+ *     cluster's name
+ * @param alert the firing alert or, if it is resolved, the alert as last delivered to the receiver
+ * @param over whether the alert is resolved
  */
 public record Message(String path, StandingAlert alert, boolean over) {
 
-    /** Of what people send to see whether it arrives. */
+    /** The name of the test alert that {@code pgbaton receivers test} sends. */
     public static final String SAMPLE = "test";
 
-    /** Whether somebody waits for the answer: then the receiver is asked in any case. */
+    /**
+     * Returns whether this is a test alert. A user waits for its result, so it is sent even to a
+     * URL that has responded with status 410.
+     */
     public boolean sample() {
         return alert.alert().equals(SAMPLE);
     }
 
-    /** The alert's cluster. */
+    /** Returns the name of the alert's cluster. */
     public String cluster() {
         return path.substring(0, path.indexOf('/'));
     }
 
-    /** An id that all tries have, from each gateway, so that a receiver can tell a repetition. */
+    /**
+     * Returns an ID that is the same for every attempt and every gateway, so that a receiver can
+     * detect duplicates.
+     */
     public String id() {
         String what = path + ' ' + alert.since() + ' ' + alert.severity() + ' ' + over;
         return UUID.nameUUIDFromBytes(what.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     /**
-     * The event that says it.
+     * Returns this notification as an event.
      *
-     * @param now when the end was noticed: nobody records when an alert ends
+     * @param now the time to use for a resolution, because the time at which an alert ends is not
+     *     recorded
      */
     public Envelope event(Instant now) {
         return new Envelope(

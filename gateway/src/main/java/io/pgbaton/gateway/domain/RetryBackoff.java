@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * When a receiver is tried again: after a second, then twice as long each time, a minute at most,
- * unless it asks for more. A receiver that refuses one message is told the others meanwhile.
+ * Schedules the retries for one receiver. The delay starts at a second and doubles up to a minute,
+ * unless the receiver requests a longer one. If the receiver rejects one message, the others are
+ * still sent.
  */
 public final class RetryBackoff {
 
@@ -29,7 +30,7 @@ public final class RetryBackoff {
     private final Map<String, Wait> refused = new HashMap<>();
     private Wait all = NONE;
 
-    /** The first message whose time has come. */
+    /** Returns the first message that may be sent now. */
     public Optional<Message> due(Collection<Message> backlog, Instant now) {
         refused.keySet().retainAll(backlog.stream().map(Message::id).toList());
         return all.until().isAfter(now)
@@ -37,7 +38,7 @@ public final class RetryBackoff {
                 : backlog.stream().filter(message -> !until(message).isAfter(now)).findFirst();
     }
 
-    /** How long nothing is due, though something waits; empty where nothing does. */
+    /** Returns the time until the next message may be sent, or empty if the backlog is empty. */
     public Optional<Duration> pause(Collection<Message> backlog, Instant now) {
         return backlog.stream()
                 .map(this::until)
@@ -46,15 +47,15 @@ public final class RetryBackoff {
                 .map(until -> Duration.between(now, until));
     }
 
-    /** It accepted something. */
+    /** Resets the receiver's delay after it accepted a message. */
     public void accepted() {
         all = NONE;
     }
 
     /**
-     * It cannot be told anything.
+     * Delays all messages after a failure that affects the whole receiver.
      *
-     * @param least how long it asks to be left alone
+     * @param least the minimum delay that the receiver requested
      */
     public void failed(Instant now, Duration least) {
         Wait next = all.again(now);
@@ -62,7 +63,7 @@ public final class RetryBackoff {
         all = asked.isAfter(next.until()) ? new Wait(next.length(), asked) : next;
     }
 
-    /** It answers, and refuses this message. */
+    /** Delays only this message, which the receiver rejected. */
     public void refused(Message message, Instant now) {
         refused.merge(message.id(), NONE.again(now), (known, first) -> known.again(now));
     }

@@ -1,4 +1,4 @@
-/** What is said and sent, worked out of what is known; pure. */
+/** Decides which alert notifications to send, and when; free of I/O. */
 @NullMarked
 package io.pgbaton.gateway.domain;
 

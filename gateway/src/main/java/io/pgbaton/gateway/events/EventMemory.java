@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest events of each topic, in the order in which they were read. Who follows them holds a
- * {@link Reading} and takes one after the other: a slow reader costs nothing and misses what was
- * forgotten meanwhile, which it is told.
+ * Buffers the latest events of each topic, in the order in which they were read. Each subscriber
+ * holds a {@link Reading} and takes one event at a time. A slow subscriber uses no extra memory: it
+ * misses the events that are evicted meanwhile, and is notified of that.
  */
 public final class EventMemory {
 
@@ -34,14 +34,14 @@ public final class EventMemory {
     private long count;
 
     /**
-     * @param perTopic how many events of a topic are remembered
+     * @param perTopic how many events to keep for each topic
      */
     public EventMemory(int perTopic, InstantSource clock) {
         this.perTopic = perTopic;
         this.clock = clock;
     }
 
-    /** Remembers one; what arrives twice is passed over. */
+    /** Adds an event, unless it is a duplicate. */
     synchronized void add(ReceivedEvent event) {
         Partition partition = event.topicPartition();
         Instant time = event.envelope().time();
@@ -71,7 +71,10 @@ public final class EventMemory {
         notifyAll();
     }
 
-    /** The topic was made anew, with offsets from zero: what comes now was never read. */
+    /**
+     * Resets a partition whose topic was recreated. Its offsets restart at zero, so the events that
+     * follow are new.
+     */
     private void beginAnew(Partition partition) {
         all.replaceAll(
                 (_, event) ->
@@ -82,12 +85,15 @@ public final class EventMemory {
         forgotten = forgotten.without(partition);
     }
 
-    /** CloudEvents 1.0, "id": unique together with the source. */
+    /**
+     * Returns the key for detecting duplicates. In CloudEvents 1.0, "id" is unique together with
+     * the source.
+     */
     private static String identity(ReceivedEvent event) {
         return event.envelope().source() + ' ' + event.envelope().id();
     }
 
-    /** The newest events, the newest first. */
+    /** Returns up to {@code most} events, newest first. */
     public synchronized List<Envelope> newest(int most) {
         return all.values().stream()
                 .map(ReceivedEvent::envelope)
@@ -96,17 +102,17 @@ public final class EventMemory {
                 .toList();
     }
 
-    /** Follows what comes from now on. */
+    /** Starts a subscription to the events that arrive from now on. */
     public synchronized Reading fromNow() {
         return new Reading(read, count);
     }
 
-    /** Goes on from where somebody stood, here or at another gateway. */
+    /** Resumes a subscription from a position that this or another gateway issued. */
     public synchronized Reading from(ReadPosition position) {
         return new Reading(position, 0);
     }
 
-    /** One who follows; used by one thread. */
+    /** A subscriber's cursor in the buffer. Must be used by only one thread. */
     public final class Reading {
         private ReadPosition position;
         private long last;
@@ -117,12 +123,15 @@ public final class EventMemory {
             this.last = last;
         }
 
-        /** How far it has read. */
+        /** Returns how far the subscriber has read. */
         public ReadPosition position() {
             return position;
         }
 
-        /** Whether something was forgotten that was not read yet; told once. */
+        /**
+         * Returns whether unread events were evicted, and skips past them, so that each gap is
+         * reported once.
+         */
         public boolean missed() {
             synchronized (EventMemory.this) {
                 boolean missed = false;
@@ -136,7 +145,7 @@ public final class EventMemory {
             }
         }
 
-        /** The next event; null when there is none for so long. */
+        /** Returns the next event, or null if none arrives within the timeout. */
         public @Nullable Envelope next(Duration timeout) throws InterruptedException {
             long end = System.nanoTime() + timeout.toNanos();
             synchronized (EventMemory.this) {
@@ -154,7 +163,8 @@ public final class EventMemory {
                     ReceivedEvent event = next.getValue();
                     if (event.offset() < position.of(event.topicPartition())
                             && event.envelope().time().isAfter(began)) {
-                        // It cannot have been read before: the position is of a topic that is gone.
+                        // The event is too new to have been read, so the position must be from
+                        // before the topic was recreated.
                         position = position.without(event.topicPartition());
                     }
                     if (event.offset() >= position.of(event.topicPartition())) {

@@ -9,22 +9,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * How far somebody has read: the next offset of every partition, since topics share no order. Any
- * gateway can go on from it.
+ * A subscriber's position in the event stream: the next offset of every partition, because topics
+ * have no common order. Any gateway can resume from it.
  *
- * @param next where a partition is absent, nothing of it was read
+ * @param next the next offset by partition; an absent partition has not been read at all
  */
 public record ReadPosition(SortedMap<Partition, Long> next) {
 
-    /** Before everything. */
+    /** The position before the first event. */
     static final ReadPosition START = new ReadPosition(new TreeMap<>());
 
     private static final Pattern PART = Pattern.compile("([a-z]+)-([0-9]{1,6}):([0-9]{1,18})");
 
     /**
-     * Reads what {@link #toString} has written.
+     * Parses the output of {@link #toString}.
      *
-     * @throws IllegalArgumentException when it is something else
+     * @throws IllegalArgumentException if the text has another format
      */
     public static ReadPosition parse(String text) {
         TreeMap<Partition, Long> next = new TreeMap<>();
@@ -45,14 +45,14 @@ public record ReadPosition(SortedMap<Partition, Long> next) {
         return next.getOrDefault(partition, 0L);
     }
 
-    /** This position, with a partition read at least up to before an offset. */
+    /** Returns a copy in which the partition's next offset is at least {@code offset}. */
     ReadPosition with(Partition partition, long offset) {
         TreeMap<Partition, Long> moved = new TreeMap<>(next);
         moved.merge(partition, offset, Math::max);
         return new ReadPosition(moved);
     }
 
-    /** This position, with nothing of a partition read. */
+    /** Returns a copy in which the partition is unread. */
     ReadPosition without(Partition partition) {
         TreeMap<Partition, Long> rest = new TreeMap<>(next);
         rest.remove(partition);

@@ -3,15 +3,18 @@ package io.pgbaton.gateway.events;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.EventType;
 
-/** An event with where it lies in Kafka. */
+/** An event with its partition and offset in Kafka. */
 record ReceivedEvent(int partition, long offset, Envelope envelope) {
 
-    /** This event, where its topic is no more: nobody's position is before it. */
+    /**
+     * Returns a copy for a topic that was deleted. Its offset is before every position, so no
+     * subscriber receives it.
+     */
     ReceivedEvent ofTopicThatIsGone() {
         return new ReceivedEvent(partition, -1, envelope);
     }
 
-    /** Its partition among those of all topics. */
+    /** Returns the event's topic and partition. */
     Partition topicPartition() {
         return new Partition(EventType.of(envelope.data()).topic(), partition);
     }

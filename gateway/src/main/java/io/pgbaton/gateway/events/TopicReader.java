@@ -22,7 +22,10 @@ import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the topics from their start into memory, once for everybody who follows. */
+/**
+ * Reads the Kafka topics from their beginning into an {@link EventMemory} that all subscribers
+ * share.
+ */
 @ApplicationScoped
 public class TopicReader {
 
@@ -51,7 +54,10 @@ public class TopicReader {
         this.records = records;
     }
 
-    /** Kafka's client ends for good where it resolves no broker's name: it begins when one does. */
+    /**
+     * Starts reading as soon as a broker's host name resolves. Kafka's client fails permanently if
+     * none does.
+     */
     void begin(@Observes StartupEvent event) {
         beginning = Thread.ofVirtual().name("events-begin").start(this::read);
     }
@@ -99,17 +105,19 @@ public class TopicReader {
         try {
             return !new InetSocketAddress(ServerAddress.parse(server).host(), 0).isUnresolved();
         } catch (IllegalArgumentException e) {
-            // Kafka's client says what is wrong with it.
+            // Let Kafka's client report the invalid address.
             return true;
         }
     }
 
-    /** What was read. */
+    /** Returns the buffer of events that have been read. */
     public EventMemory memory() {
         return memory;
     }
 
-    /** Whether Kafka answers, as far as was seen since this was asked last. */
+    /**
+     * Returns whether Kafka has responded recently, judging by the fetches since the previous call.
+     */
     public synchronized boolean answers() {
         Fetches known = fetches;
         if (known == null) {

@@ -1,4 +1,4 @@
-/** The newest events of all topics in memory, and who follows them. */
+/** Buffers the latest events of all topics in memory, and tracks each subscriber's position. */
 @NullMarked
 package io.pgbaton.gateway.events;
 

@@ -13,9 +13,9 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One follower of events. It takes the next one from memory when the last one is written, so that a
- * slow follower has no queue here. Where nothing happens it is sent a comment, with the id from
- * which to go on.
+ * The server-sent event stream of one subscriber. The next event is taken from the buffer only
+ * after the previous one is written, so a slow subscriber builds up no queue here. An idle stream
+ * gets keep-alive comments with the ID from which to resume.
  */
 final class EventStream {
 
@@ -57,7 +57,7 @@ final class EventStream {
         }
     }
 
-    /** Until what was sent is written. */
+    /** Waits until the previous event has been written and the subscriber requests another. */
     private void await(MultiEmitter<?> follower) throws InterruptedException {
         while (follower.requested() == 0) {
             wanted.acquire();

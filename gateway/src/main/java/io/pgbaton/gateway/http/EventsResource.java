@@ -22,7 +22,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** {@code GET /api/v1/events/stream}: events as they come. */
+/** {@code GET /api/v1/events/stream}: streams events as they arrive. */
 @Path("/api/v1/events/stream")
 @Tag(name = "events")
 public class EventsResource {

@@ -5,7 +5,9 @@ import io.pgbaton.cluster.store.Json;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Has answers written as {@code pgbaton --json} writes them. */
+/**
+ * Provides the JSON mapper of {@code pgbaton --json}, so that API responses have the same format.
+ */
 @Singleton
 public class JsonMapperProducer {
 

@@ -8,7 +8,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** {@code GET /docs/{page}}: where the links of alerts lead. */
+/** {@code GET /docs/{page}}: serves the manual pages that alerts link to. */
 @Path("/docs/{page}")
 public class ManualResource {
 

@@ -5,8 +5,8 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 
 /**
- * HAProxy asks by OPTIONS unless it is told otherwise, and goes by the status: whoever asks so is
- * answered as if by GET.
+ * Handles OPTIONS requests as GET, because HAProxy's health checks use OPTIONS by default and
+ * depend on the response status.
  */
 public class OptionsFilter {
 

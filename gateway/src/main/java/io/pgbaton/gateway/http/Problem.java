@@ -1,6 +1,6 @@
 package io.pgbaton.gateway.http;
 
-/** Why a request is not answered; told as RFC 9457 has it. */
+/** An error that is returned to the HTTP client as RFC 9457 problem details. */
 public final class Problem extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -9,8 +9,8 @@ public final class Problem extends RuntimeException {
 
     /**
      * @param status the HTTP status
-     * @param title what is wrong, the same each time
-     * @param detail what to do
+     * @param title a summary that is the same for every occurrence of the problem
+     * @param detail the specifics, and what to do
      */
     public Problem(int status, String title, String detail) {
         super(detail);

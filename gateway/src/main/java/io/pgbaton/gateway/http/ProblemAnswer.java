@@ -9,7 +9,9 @@ import jakarta.ws.rs.ext.Provider;
 @Provider
 public class ProblemAnswer implements ExceptionMapper<Problem> {
 
-    /** RFC 9457, less its {@code type}: absent, it means that the title says it all. */
+    /**
+     * An RFC 9457 body without the optional {@code type}, so the title alone describes the problem.
+     */
     record Body(String title, int status, String detail) {}
 
     @Override

@@ -14,7 +14,10 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** {@code GET /api/v1/clusters/{name}/standbys/{node}}: what load balancers ask. */
+/**
+ * {@code GET /api/v1/clusters/{name}/standbys/{node}}: a health check for load balancers that route
+ * reads.
+ */
 @Path("/api/v1/clusters/{name}/standbys/{node}")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "clusters")

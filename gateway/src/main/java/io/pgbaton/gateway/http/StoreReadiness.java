@@ -6,7 +6,7 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Ready once the store was read: from then on there is something to show. */
+/** Reports the gateway as ready once it has read etcd and therefore has data to show. */
 @Readiness
 @ApplicationScoped
 public class StoreReadiness implements HealthCheck {

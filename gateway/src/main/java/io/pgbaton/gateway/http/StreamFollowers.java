@@ -4,7 +4,7 @@ import io.smallrye.mutiny.Multi;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.concurrent.Semaphore;
 
-/** Keeps those who follow streams, each of whom has a connection, from becoming too many. */
+/** Limits the number of concurrent event streams, each of which holds a connection. */
 @ApplicationScoped
 public class StreamFollowers {
 
@@ -13,9 +13,9 @@ public class StreamFollowers {
     private final Semaphore free = new Semaphore(MOST);
 
     /**
-     * The stream, as one of those that are served.
+     * Counts the stream against the limit until it terminates, and returns it.
      *
-     * @throws Problem when there are enough
+     * @throws Problem with status 503 if the limit is reached
      */
     <T> Multi<T> admit(Multi<T> stream) {
         if (!free.tryAcquire()) {

@@ -16,7 +16,10 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** {@code GET /api/v1/watch}: what the page shows, whole each time, so that nothing is resumed. */
+/**
+ * {@code GET /api/v1/watch}: streams the web page's data. Each message is complete, so a client
+ * never needs to resume.
+ */
 @Path("/api/v1/watch")
 @Tag(name = "page")
 public class WatchResource {

@@ -1,4 +1,4 @@
-/** What the gateway answers over HTTP; it only reads. */
+/** The gateway's read-only HTTP endpoints. */
 @NullMarked
 package io.pgbaton.gateway.http;
 

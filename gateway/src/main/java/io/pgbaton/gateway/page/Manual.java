@@ -13,7 +13,7 @@ import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
-/** This version's docs for a browser: there stands what to do about an alert. */
+/** Renders this version's documentation as HTML, so that alerts can link to their runbooks. */
 public final class Manual {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z-]+\\.md");
@@ -21,7 +21,10 @@ public final class Manual {
     private static final List<Extension> EXTENSIONS =
             List.of(TablesExtension.create(), HeadingAnchorExtension.create());
 
-    /** The styles lie beside the folder, whatever a proxy has put before both. */
+    /**
+     * The HTML template. The stylesheet link is relative, so that it works under any path prefix
+     * that a proxy adds.
+     */
     private static final String PAGE =
             """
             <!doctype html>
@@ -41,10 +44,10 @@ public final class Manual {
     private Manual() {}
 
     /**
-     * A page.
+     * Renders a documentation page.
      *
-     * @param name as in docs/, for example {@code refusals.md}
-     * @return empty where there is none
+     * @param name the file name in docs/, for example {@code refusals.md}
+     * @return empty if there is no such page
      */
     public static Optional<String> html(String name) {
         if (!NAME.matcher(name).matches()) {

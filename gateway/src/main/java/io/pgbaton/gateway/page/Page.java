@@ -16,13 +16,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the page shows.
+ * All data that the web page shows.
  *
- * @param gateway who tells it
- * @param etcd whether etcd answers
- * @param kafka whether Kafka answers; without it the events are old
- * @param clusters the worst first
- * @param events the newest first
+ * @param gateway the name of the gateway that sends the data
+ * @param etcd whether etcd is reachable
+ * @param kafka whether Kafka is reachable; if not, the events are out of date
+ * @param clusters the clusters, those in the worst state first
+ * @param events the latest events, newest first
  */
 public record Page(
         Instant at,
@@ -34,11 +34,13 @@ public record Page(
         List<Line> events) {
 
     /**
-     * A cluster.
+     * The section of the page for one cluster.
      *
-     * @param outlook sentences on what must not be lost now, and who would follow the primary
-     * @param lag node to how many seconds it was behind, minute by minute; null where nobody knew
-     * @param recovery the running one, or the last
+     * @param outlook sentences that say which components must not fail now, and which standby would
+     *     replace the primary
+     * @param lag each node's replication lag in seconds, one value per minute; null for a minute in
+     *     which it was unknown
+     * @param recovery the failover or switchover in progress, or else the latest one
      */
     public record Card(
             Headline headline,
@@ -61,7 +63,7 @@ public record Page(
         }
     }
 
-    /** A {@link Journal}, less what only a decider needs. */
+    /** A {@link Journal} without the fields that only a decider needs. */
     public record Recovery(
             long epoch,
             String kind,
@@ -89,23 +91,26 @@ public record Page(
     }
 
     /**
-     * Who is told of alerts.
+     * An alert receiver and its delivery status.
      *
-     * @param trouble why that fails
+     * @param trouble why delivery fails; null if it does not
      */
     public record ReceiverLine(
             String name, String format, @Nullable Instant since, @Nullable String trouble) {}
 
     /**
-     * An event for a person.
+     * An event in readable form.
      *
-     * @param text one sentence
-     * @param detail all that the event says
+     * @param text a one-sentence summary
+     * @param detail the full content of the event
      */
     public record Line(
             String id, Instant time, String cluster, String type, String text, String detail) {
 
-        /** Empty where it is a step of something that is told as a whole. */
+        /**
+         * Returns the line for an event, or empty if the event is one step of an operation that is
+         * shown as a whole.
+         */
         public static Optional<Line> of(Envelope envelope) {
             Event event = envelope.data();
             return Story.of(event)

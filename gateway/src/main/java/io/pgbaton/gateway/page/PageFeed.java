@@ -14,16 +14,20 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Sends the page to all browsers that look: soon after something has changed, and every two seconds
- * in any case, so that a browser can tell silence from calm. It is made once for all of them, and
- * not at all while nobody looks; a slow browser gets the newest next.
+ * Sends the page's data to all connected browsers: soon after each change, and every two seconds in
+ * any case, so that a browser can distinguish a lost connection from an idle cluster. The data is
+ * built once for all browsers, and not at all while none is connected. A slow browser skips to the
+ * latest version.
  */
 public final class PageFeed {
 
     private static final Logger LOG = Logger.getLogger(PageFeed.class);
     private static final Duration CALM = Duration.ofSeconds(2);
 
-    /** While the write role moves its journal changes each few milliseconds. */
+    /**
+     * The minimum interval between updates. During a failover or switchover, the journal changes
+     * every few milliseconds.
+     */
     private static final Duration LEAST = Duration.ofMillis(250);
 
     private final Supplier<Page> pages;
@@ -35,14 +39,14 @@ public final class PageFeed {
         this.pages = pages;
     }
 
-    /** Something that the page shows may be another now; returns at once. */
+    /** Signals that the page's data may have changed. Does not block. */
     public void changed() {
         if (!browsers.isEmpty()) {
             changed.release();
         }
     }
 
-    /** The page as JSON, again and again. */
+    /** Returns an endless stream of the page's data as JSON. */
     public Multi<String> follow() {
         return Multi.createFrom().<String>emitter(this::join, BackPressureStrategy.LATEST);
     }

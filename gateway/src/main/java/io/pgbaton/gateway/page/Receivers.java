@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Shows who is told of alerts, and how that goes. */
+/** Lists the alert receivers and their delivery status for the web page. */
 public final class Receivers {
 
     private Receivers() {}
 
-    /** All that are declared, by name. */
+    /** Returns all declared receivers, sorted by name. */
     public static List<Page.ReceiverLine> of(Mirror mirror) {
         return mirror.below(ReceiverKeys.declaredPrefix()).stream()
                 .map(entry -> line(entry, mirror.view()))

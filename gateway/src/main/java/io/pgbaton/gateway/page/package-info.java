@@ -1,4 +1,4 @@
-/** What the page in the browser shows, sent whole whenever it changes. */
+/** Builds the web page's data, and sends all of it to browsers whenever it changes. */
 @NullMarked
 package io.pgbaton.gateway.page;
 

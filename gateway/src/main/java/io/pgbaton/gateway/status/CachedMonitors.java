@@ -11,15 +11,18 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the monitors for all who look, and seldom: what they answered last serves meanwhile. While a
- * write role moves they are left alone, for their news decide then, unless that takes so long that
- * the last answers tell nothing any more.
+ * Caches the health-monitors' observations for all clients of the gateway, and refreshes them at
+ * most every two seconds. During a failover or switchover, whose decisions depend on the monitors,
+ * they are not queried until the cached observations are too old to use.
  */
 public final class CachedMonitors implements StatusReader.Monitors {
 
     private static final Duration FRESH = Duration.ofSeconds(2);
 
-    /** Answers count as news for 10 s. */
+    /**
+     * The maximum age of cached observations. It is below the 10 s after which the status treats an
+     * observation as outdated.
+     */
     private static final Duration USABLE = Duration.ofSeconds(7);
 
     private record Answers(long atNanos, Map<String, MonitorReport> reports) {}
@@ -30,14 +33,14 @@ public final class CachedMonitors implements StatusReader.Monitors {
     private Answers last = new Answers(0, Map.of());
     private @Nullable CompletableFuture<Answers> asking;
 
-    /** Monotonic nanoseconds. */
+    /** A monotonic clock in nanoseconds. */
     @FunctionalInterface
     interface Ticker {
         long nanos();
     }
 
     /**
-     * @param roleMoves whether the write role of any cluster is moving now
+     * @param roleMoves whether any cluster has a failover or switchover in progress
      */
     public CachedMonitors(StatusReader.Monitors monitors, BooleanSupplier roleMoves) {
         this(monitors, roleMoves, System::nanoTime);
@@ -49,7 +52,10 @@ public final class CachedMonitors implements StatusReader.Monitors {
         this.ticker = ticker;
     }
 
-    /** Waits for the monitors only where nothing usable is known of one of them. */
+    /**
+     * Returns the cached observations. Blocks for a refresh only if those of a monitor are missing
+     * or too old.
+     */
     @Override
     public Map<String, MonitorReport> ask(List<String> addresses) {
         Answers known;

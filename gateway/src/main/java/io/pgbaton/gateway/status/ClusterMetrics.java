@@ -33,8 +33,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code status} shows, as metrics. Each gateway has them all, so take the {@code max} over
- * gateways. While etcd does not answer only that is told: what is old would look like what is true.
+ * Exports the data of {@code pgbaton status} as metrics. Every gateway exports all of them, so
+ * queries should take the {@code max} over gateways. While etcd is unreachable, only that fact is
+ * exported, because stale values would look current.
  */
 public final class ClusterMetrics implements AutoCloseable {
 
@@ -52,11 +53,11 @@ public final class ClusterMetrics implements AutoCloseable {
             MultiGauge gauge, Function<ClusterStatus, Stream<? extends Row<?>>> rows) {}
 
     /**
-     * Registers them.
+     * Registers the metrics.
      *
-     * @param store what was read of etcd
-     * @param statuses of all clusters
-     * @param storeAnswers whether etcd does now
+     * @param store the cached copy of etcd
+     * @param statuses supplies the statuses of all clusters
+     * @param storeAnswers whether etcd is currently reachable
      */
     public ClusterMetrics(
             MeterRegistry meters,
@@ -133,12 +134,12 @@ public final class ClusterMetrics implements AutoCloseable {
         metrics.add(new Metric(MultiGauge.builder("pgbaton." + name).register(meters), rows));
     }
 
-    /** Keeps them up to date from now on. */
+    /** Starts updating the metrics periodically. */
     public void start() {
         timer.scheduleWithFixedDelay(this::look, 0, SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Takes in how the clusters are now. */
+    /** Updates the metrics from the clusters' current statuses. */
     void look() {
         try {
             List<ClusterStatus> all = storeAnswers.getAsBoolean() ? statuses.get() : List.of();
@@ -156,7 +157,7 @@ public final class ClusterMetrics implements AutoCloseable {
         return Stream.of(Row.of(tags(status), value));
     }
 
-    /** What is too old to tell of the present is left out. */
+    /** Returns the cluster's site report, unless it is missing or outdated. */
     private static Stream<SiteReport> site(ClusterStatus status) {
         return Stream.ofNullable(status.site()).filter(report -> report.holds(status.at()));
     }
@@ -165,7 +166,10 @@ public final class ClusterMetrics implements AutoCloseable {
         return Optional.ofNullable(status.topology());
     }
 
-    /** The first loss is the primary's. */
+    /**
+     * Returns 1 if the cluster would survive the loss of its primary, which is the outlook's first
+     * entry, and otherwise 0.
+     */
     private static int possible(Outlook outlook) {
         return number(outlook.losses().stream().findFirst().filter(l -> !l.harm()).isPresent());
     }
@@ -203,7 +207,10 @@ public final class ClusterMetrics implements AutoCloseable {
         return Row.of(tags(status, "pool", pool.pool()), number(behind));
     }
 
-    /** The newest that failed hides none that went well. */
+    /**
+     * Returns the end times of the latest backup and drill. If the latest run failed, the latest
+     * successful one is reported as well.
+     */
     private static Stream<Row<?>> runs(Store store, ClusterStatus status) {
         List<Row<?>> rows = new ArrayList<>();
         for (RunKind kind : RunKind.values()) {

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** How far each standby was behind in the last hour, as far as this gateway has run. */
+/** Records each standby's replication lag over the last hour, or since this gateway started. */
 public final class LagHistory implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(LagHistory.class);
@@ -29,12 +29,12 @@ public final class LagHistory implements AutoCloseable {
         this.statuses = statuses;
     }
 
-    /** Looks each minute from now on. */
+    /** Starts sampling once a minute. */
     public void start() {
         timer.scheduleAtFixedRate(this::look, 0, 1, TimeUnit.MINUTES);
     }
 
-    /** Takes in how far each standby is behind now. */
+    /** Records each standby's current lag. */
     void look() {
         try {
             add(statuses.get());
@@ -59,7 +59,10 @@ public final class LagHistory implements AutoCloseable {
         clusters = next;
     }
 
-    /** A standby that has everything is not behind, however long ago the last commit was. */
+    /**
+     * Returns a node's lag in seconds, or null if unknown. A standby that has all WAL has no lag,
+     * however old the last commit is.
+     */
     private static @Nullable Double behind(ClusterStatus.NodeLine node) {
         Long bytes = node.lagBytes();
         Double seconds = node.lagSeconds();
@@ -69,7 +72,10 @@ public final class LagHistory implements AutoCloseable {
         return bytes == 0 ? 0 : Math.max(0, Math.round(seconds * 10) / 10.0);
     }
 
-    /** Node to seconds, minute by minute, the newest last; null where nobody knew. */
+    /**
+     * Returns each node's lag in seconds, one value per minute and the newest last. A value is null
+     * if the lag was unknown.
+     */
     public synchronized Map<String, List<@Nullable Double>> of(String cluster) {
         return clusters.getOrDefault(cluster, Map.of());
     }

@@ -16,8 +16,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code pgbaton status --json} says of each cluster, from the {@link Mirror} and the {@link
- * CachedMonitors}: nothing is asked for one who looks that was not asked for all.
+ * Provides each cluster's status, as in {@code pgbaton status --json}. It reads only the {@link
+ * Mirror} and the {@link CachedMonitors}, so additional clients cause no additional requests to
+ * etcd or the monitors.
  */
 public final class StatusBoard {
 
@@ -35,7 +36,7 @@ public final class StatusBoard {
         this.clock = clock;
     }
 
-    /** The names of all clusters, sorted. */
+    /** Returns the names of all clusters, sorted. */
     public Set<String> clusters() {
         Set<String> names = new TreeSet<>();
         for (Store.RawEntry entry : mirror.below(Key.clustersPrefix())) {
@@ -47,7 +48,7 @@ public final class StatusBoard {
         return names;
     }
 
-    /** Of all clusters. */
+    /** Returns the statuses of all clusters. */
     public List<ClusterStatus> statuses() {
         if (!mirror.answers()) {
             return reader().readWithoutStore(addresses(), null);
@@ -57,7 +58,7 @@ public final class StatusBoard {
         return all;
     }
 
-    /** Of one cluster; empty where there is none of that name, as far as can be told. */
+    /** Returns the status of one cluster, or empty if no cluster of that name is known. */
     public Optional<ClusterStatus> status(String cluster) {
         if (!mirror.answers()) {
             return reader().readWithoutStore(addresses(), cluster).stream().findFirst();
@@ -67,7 +68,7 @@ public final class StatusBoard {
                 : Optional.empty();
     }
 
-    /** The running recovery, or the last one. */
+    /** Returns the journal of the failover or switchover in progress, or else of the latest one. */
     public @Nullable Journal recovery(String cluster) {
         return view.get(Key.recovery(cluster)).map(found -> found.value()).orElse(null);
     }
@@ -76,7 +77,7 @@ public final class StatusBoard {
         return new StatusReader(monitors, clock.instant());
     }
 
-    /** Of the monitors that were registered last. */
+    /** Returns the addresses of the health-monitors, as last read from etcd. */
     private List<String> addresses() {
         return view.list(Key.monitorsPrefix()).entries().stream()
                 .map(entry -> view.read(entry, Member.class).value().address())

@@ -1,4 +1,4 @@
-/** How the clusters are: read once, for everybody who looks. */
+/** Computes the clusters' statuses and metrics from cached data that all clients share. */
 @NullMarked
 package io.pgbaton.gateway.status;
 

@@ -10,8 +10,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All keys of pgbaton as the store has them: however many look, the store is asked once. While it
- * is away the last state stays, and {@link #answers} says so.
+ * An in-memory cache of all of pgbaton's etcd keys, so that the load on etcd does not depend on the
+ * number of clients. While etcd is unreachable, the cache keeps its last state and {@link #answers}
+ * returns false.
  */
 public final class Mirror implements AutoCloseable {
 
@@ -50,27 +51,30 @@ public final class Mirror implements AutoCloseable {
                         });
     }
 
-    /** Begins to read; returns at once, also when the store is away. */
+    /** Starts reading etcd in the background. Does not block, even if etcd is unreachable. */
     public void start() {
         replica.follow(LIST_EVERY);
     }
 
-    /** Has an action run whenever something below a prefix may have changed; it must not block. */
+    /**
+     * Registers an action to run whenever a key with this prefix may have changed. The action must
+     * not block.
+     */
     public void onChange(String prefix, Runnable action) {
         listeners.add(new Listener(prefix, action));
     }
 
-    /** Whether everything was read at least once. */
+    /** Returns whether all keys have been read at least once. */
     public boolean loaded() {
         return replica.loaded();
     }
 
-    /** Whether the store answers now. */
+    /** Returns whether etcd is currently reachable. */
     public boolean answers() {
         return replica.answers();
     }
 
-    /** What stands below a prefix, by path. */
+    /** Returns the cached entries with this prefix, sorted by path. */
     public List<RawEntry> below(String prefix) {
         return replica.below(prefix);
     }
@@ -79,7 +83,7 @@ public final class Mirror implements AutoCloseable {
         return replica.at(path).orElse(null);
     }
 
-    /** The store as it is mirrored, to be read from only. */
+    /** Returns a read-only {@link Store} that is backed by this cache. */
     public Store view() {
         return new MirroredStore(this, store);
     }

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The reading half of a {@link Store}, served from a {@link Mirror}. */
+/** A read-only {@link Store} that serves keys from a {@link Mirror}. */
 record MirroredStore(Mirror mirror, Store store) implements Store {
 
     @Override
@@ -59,7 +59,7 @@ record MirroredStore(Mirror mirror, Store store) implements Store {
         throw onlyRead();
     }
 
-    /** The store belongs to whoever opened it. */
+    /** Does nothing, because the code that opened the underlying store closes it. */
     @Override
     public void close() {}
 

@@ -1,4 +1,4 @@
-/** What etcd has, held in memory: one watch serves everybody who looks. */
+/** An in-memory cache of etcd, which serves all clients from a single watch. */
 @NullMarked
 package io.pgbaton.gateway.store;
 

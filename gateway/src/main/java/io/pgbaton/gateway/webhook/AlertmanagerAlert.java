@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An alert for Alertmanager's API v2, as Prometheus sends it: it stands for some minutes, unless it
- * is repeated. Source: Alertmanager's manual, "Sending alerts".
+ * Formats an alert for Alertmanager's API v2, as Prometheus does: the alert expires after a few
+ * minutes unless it is resent. Source: Alertmanager's manual, "Sending alerts".
  */
 final class AlertmanagerAlert {
 
-    /** Where the API takes alerts, below the address of Alertmanager's page. */
+    /** The API path for posting alerts, relative to the URL of Alertmanager's web page. */
     static final String PATH = "/api/v2/alerts";
 
     private static final Duration STANDS = Duration.ofMinutes(5);

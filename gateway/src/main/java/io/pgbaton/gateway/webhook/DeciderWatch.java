@@ -17,14 +17,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a person while no failover-coordinator decides for a cluster: they find all else, and
- * nobody but the gateway finds that they are gone.
+ * Raises the alert no-decider while a cluster has no active failover-coordinator. The coordinators
+ * detect other problems, but only the gateway can detect that they are all down.
  */
 final class DeciderWatch implements AutoCloseable {
 
     static final String ALERT = "no-decider";
 
-    /** Another one is elected by then. */
+    /**
+     * How long a cluster may be without a decider before the alert fires. An election takes less
+     * time.
+     */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private final Store store;
@@ -35,7 +38,8 @@ final class DeciderWatch implements AutoCloseable {
     private final Map<String, Instant> missingSince = new HashMap<>();
 
     /**
-     * @param fence of the one gateway that tells; null: unguarded
+     * @param fence the fence of the gateway that is elected to send alerts; null for unfenced
+     *     writes
      */
     DeciderWatch(Store store, Mirror mirror, @Nullable Fence fence, InstantSource clock) {
         this.store = store;
@@ -44,7 +48,10 @@ final class DeciderWatch implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Looks at each cluster that was adopted; while the store is away, nobody can say. */
+    /**
+     * Checks each adopted cluster. Does nothing while etcd is unreachable, because the deciders are
+     * then unknown.
+     */
     void look() {
         if (mirror.answers()) {
             adopted().forEach(this::look);

@@ -5,16 +5,16 @@ import io.pgbaton.operations.receivers.Delivery;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What receivers were told, so that nothing is told twice or left out. */
+/** Records which notifications each receiver has accepted, so that none is repeated or omitted. */
 interface DeliveryLog {
 
-    /** What a receiver was told last of each alert, by the alert's path. */
+    /** Returns the alerts as last delivered to a receiver, by the alert's path. */
     Map<String, StandingAlert> of(String receiver) throws InterruptedException;
 
-    /** A receiver was told of an alert; null: that it is over. */
+    /** Records that a receiver accepted an alert or, if {@code alert} is null, its resolution. */
     void told(String receiver, String path, @Nullable StandingAlert alert)
             throws InterruptedException;
 
-    /** How it goes with a receiver. */
+    /** Records a receiver's delivery status. */
     void delivery(String receiver, Delivery delivery) throws InterruptedException;
 }

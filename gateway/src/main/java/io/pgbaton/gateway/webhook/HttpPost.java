@@ -25,9 +25,9 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Posts by HTTP, through the proxies that the environment names. Of an answer only the head is
- * read: no body can hold the gateway up. The URL is a secret, of which no message has more than the
- * host.
+ * Posts notifications by HTTP, through the proxies that the environment variables specify. Only the
+ * response's status and headers are read, so that no body can block the gateway. A receiver's URL
+ * is a secret, so error messages contain only its host.
  */
 public final class HttpPost implements Post, AutoCloseable {
 
@@ -39,13 +39,13 @@ public final class HttpPost implements Post, AutoCloseable {
     private final Duration timeout;
     private final @Nullable String page;
 
-    /** URLs at which nobody wants to hear anything any more. */
+    /** The URLs that responded with status 410 (Gone), to which no more alerts are sent. */
     private final Set<ServerAddress> gone = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param timeout how long a receiver may take to answer
-     * @param environment names the proxies
-     * @param page where people open the gateway's page; null: nobody has said
+     * @param timeout how long a receiver may take to respond
+     * @param environment the environment variables that specify the proxies
+     * @param page the public URL of the gateway's web page; null if it is not configured
      */
     public HttpPost(
             InstantSource clock,
@@ -116,14 +116,17 @@ public final class HttpPost implements Post, AutoCloseable {
                 return url;
             }
         } catch (IllegalArgumentException e) {
-            // Its message may have the URL.
+            // Discard the exception, because its message may contain the secret URL.
         }
         throw new IllegalArgumentException(
                 written(receiver)
                         + " has no URL in its first line; write one that begins with https:// or http://");
     }
 
-    /** Where the address stands, or could. */
+    /**
+     * Returns the file that contains the receiver's URL or, if there is none, the name of the key
+     * that sets it.
+     */
     private static String written(ReceiverSpec receiver) {
         Path file = receiver.urlFile();
         return file == null ? "urlFile" : file.toString();
@@ -136,7 +139,7 @@ public final class HttpPost implements Post, AutoCloseable {
     }
 
     private Answer judged(HttpResponse<Void> response, ServerAddress url, ReceiverSpec receiver) {
-        // Only Standard Webhooks has it mean for ever: Slack answers so while a channel is
+        // Status 410 is permanent only in Standard Webhooks. Slack returns it while a channel is
         // archived.
         boolean forEver = receiver.format() == ReceiverSpec.Format.CLOUDEVENTS;
         if (forEver && response.statusCode() == GONE) {

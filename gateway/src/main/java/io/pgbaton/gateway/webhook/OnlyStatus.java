@@ -7,7 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
-/** Ends an answer where its body begins, however long that is. */
+/**
+ * A body subscriber that cancels the response body immediately, so that its length does not matter.
+ */
 final class OnlyStatus implements HttpResponse.BodySubscriber<Void> {
 
     private final CompletableFuture<Void> body = new CompletableFuture<>();

@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An event for PagerDuty's Events API v2: an alert is an incident, which its end resolves. Source:
- * PagerDuty's manual, "Send an Alert Event", with the limits of its fields.
+ * Formats an event for PagerDuty's Events API v2. A firing alert triggers an incident, and the
+ * alert's end resolves it. Source: PagerDuty's manual, "Send an Alert Event", which also gives the
+ * field length limits.
  */
 final class PagerDutyEvent {
 
-    /** Where it goes unless the receiver says otherwise, as with a service region of its own. */
+    /**
+     * The default endpoint. A receiver can set another one, for example for a different service
+     * region.
+     */
     static final String ADDRESS = "https://events.pagerduty.com/v2/enqueue";
 
     private static final int LONGEST_KEY = 255;
@@ -21,7 +25,7 @@ final class PagerDutyEvent {
     private PagerDutyEvent() {}
 
     /**
-     * Makes it.
+     * Returns the event's JSON body.
      *
      * @param key the service's integration key
      */

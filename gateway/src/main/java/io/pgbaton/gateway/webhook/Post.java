@@ -4,30 +4,30 @@ import io.pgbaton.cluster.spec.ReceiverSpec;
 import io.pgbaton.gateway.domain.Message;
 import java.time.Duration;
 
-/** Sends one message; blocks for some seconds at most. */
+/** Sends one notification to a receiver, blocking for a few seconds at most. */
 @FunctionalInterface
 public interface Post {
 
     Answer send(ReceiverSpec receiver, Message message);
 
-    /** What became of it. */
+    /** The result of a delivery attempt. */
     sealed interface Answer {
 
-        /** The receiver has it. */
+        /** The receiver accepted the message. */
         record Accepted() implements Answer {}
 
         /**
-         * The receiver answers, and does not take this message.
+         * The receiver responded, but rejected this particular message.
          *
-         * @param why what is wrong and what to do; no secret
+         * @param why the cause and its remedy, without any secret
          */
         record Refused(String why) implements Answer {}
 
         /**
-         * The receiver cannot be told anything.
+         * The receiver currently cannot accept any message.
          *
-         * @param why what is wrong and what to do; no secret
-         * @param pause for how long at least it asks to be left alone; zero: it does not ask
+         * @param why the cause and its remedy, without any secret
+         * @param pause the minimum retry delay that the receiver requested; zero if none
          */
         record Failed(String why, Duration pause) implements Answer {
 

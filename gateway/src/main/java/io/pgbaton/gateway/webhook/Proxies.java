@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which proxy leads to a receiver, by the environment variables that curl goes by, and as it reads
- * them (curl's manual, "Environment"); where they say nothing, by Java's system properties.
+ * Selects the proxy for a receiver from the same environment variables as curl, with the same rules
+ * (curl's manual, "Environment"). If they specify none, Java's system properties apply.
  */
 final class Proxies extends ProxySelector {
 
-    /** Curl's, where a proxy's address has none. */
+    /** The default port of a proxy, as in curl. */
     private static final int PORT = 1080;
 
     private final Map<String, String> environment;
@@ -33,7 +33,9 @@ final class Proxies extends ProxySelector {
         this.environment = environment;
     }
 
-    /** What the proxy to this address is to be shown; null: nothing. */
+    /**
+     * Returns the Proxy-Authorization header for a request to this URI, or null if none is needed.
+     */
     @Nullable String authorization(URI to) {
         return proxy(to).map(ServerAddress::login).map(BoundedHttp::ofUrl).orElse(null);
     }
@@ -55,7 +57,8 @@ final class Proxies extends ProxySelector {
     }
 
     private Optional<ServerAddress> proxy(URI to) {
-        // Curl does not read HTTP_PROXY: a web server gives that name to what a client sends.
+        // Like curl, ignore HTTP_PROXY: a web server sets that variable from a client's request
+        // header.
         List<String> names =
                 "https".equals(to.getScheme())
                         ? List.of("https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY")
@@ -75,7 +78,7 @@ final class Proxies extends ProxySelector {
                 return proxy;
             }
         } catch (IllegalArgumentException e) {
-            // Its address may have a password.
+            // Discard the exception, because the proxy's address may contain a password.
         }
         throw new IllegalArgumentException(
                 "the gateway's environment has a %s that is no http://host:port; correct it"
@@ -103,7 +106,10 @@ final class Proxies extends ProxySelector {
         return ("." + host.toLowerCase(Locale.ROOT)).endsWith("." + domain);
     }
 
-    /** Whether an address is another, or in a network such as 10.0.0.0/8. */
+    /**
+     * Returns whether the host equals the entry's IP address, or is in its network, such as
+     * 10.0.0.0/8.
+     */
     private static boolean inNetwork(String entry, InetAddress host) {
         String[] parts = entry.split("/", 2);
         try {
@@ -116,7 +122,7 @@ final class Proxies extends ProxySelector {
                             .shiftRight(address.length * 8 - bits)
                             .equals(BigInteger.ZERO);
         } catch (IllegalArgumentException e) {
-            // A name, which is never an address' own.
+            // The entry is a host name, which never matches an IP address.
             return false;
         }
     }
@@ -127,6 +133,6 @@ final class Proxies extends ProxySelector {
 
     @Override
     public void connectFailed(URI to, SocketAddress proxy, IOException failure) {
-        // The next message is tried in the same way.
+        // Nothing to do: the next message uses the same proxy.
     }
 }

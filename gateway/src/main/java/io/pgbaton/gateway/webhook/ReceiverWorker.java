@@ -21,12 +21,13 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells one receiver, one message after the other.
+ * Delivers notifications to one receiver, one at a time.
  *
  * <ol>
- *   <li>What is to be told is worked out anew each time: the newest state wins.
- *   <li>It is sent until it is accepted.
- *   <li>Then it goes on record. Who dies in between leaves it to be told twice, with the same id.
+ *   <li>The pending notifications are recomputed before each attempt, so the latest state wins.
+ *   <li>A notification is retried until the receiver accepts it.
+ *   <li>The delivery is then recorded. If the gateway dies before that, the notification is sent
+ *       again with the same ID.
  * </ol>
  */
 final class ReceiverWorker implements AutoCloseable {
@@ -34,7 +35,7 @@ final class ReceiverWorker implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(ReceiverWorker.class);
     private static final Duration SLOW_TIMER = Duration.ofSeconds(30);
 
-    /** Alertmanager is told this often of an alert that stands, as by Prometheus. */
+    /** How often a firing alert is resent to Alertmanager, as Prometheus does. */
     private static final Duration REPEATED = Duration.ofMinutes(1);
 
     private static final Duration AFTER_A_MISTAKE = Duration.ofSeconds(5);
@@ -51,7 +52,7 @@ final class ReceiverWorker implements AutoCloseable {
     private @Nullable Delivery delivery;
 
     /**
-     * @param alerts those of all clusters that stand now, by path
+     * @param alerts supplies the firing alerts of all clusters, by path
      */
     ReceiverWorker(
             ReceiverSpec receiver,
@@ -71,12 +72,12 @@ final class ReceiverWorker implements AutoCloseable {
         return receiver;
     }
 
-    /** Alerts may have changed. */
+    /** Signals that the alerts may have changed. */
     void wake() {
         wake.release();
     }
 
-    /** Ends it, in the midst of a message if need be. */
+    /** Stops the worker, interrupting a delivery in progress. */
     @Override
     public void close() {
         thread.interrupt();
@@ -152,7 +153,7 @@ final class ReceiverWorker implements AutoCloseable {
         }
     }
 
-    /** Says so once, however often it is tried. */
+    /** Logs and records the delivery status, but only when it changes and not on every retry. */
     private void goes(@Nullable String trouble, Instant now) throws InterruptedException {
         Delivery before = delivery;
         if (before != null && Objects.equals(trouble, before.trouble())) {

@@ -7,15 +7,21 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
 
-/** How long a receiver asks to be left alone: seconds, or a date (RFC 9110, section 10.2.3). */
+/**
+ * Parses the {@code Retry-After} header, which is a number of seconds or a date (RFC 9110, section
+ * 10.2.3).
+ */
 final class RetryAfter {
 
-    /** Whoever asks for more has made a mistake, and would miss every alert until then. */
+    /**
+     * The maximum delay. A longer one is taken to be a mistake, since the receiver would miss every
+     * alert until then.
+     */
     private static final Duration LONGEST = Duration.ofHours(1);
 
     private RetryAfter() {}
 
-    /** Null where it does not ask, or nobody understands it. */
+    /** Returns the requested delay, or null if the header is missing or invalid. */
     static @Nullable Duration of(HttpHeaders headers, Instant now) {
         String asked = headers.firstValue("Retry-After").map(String::strip).orElse("");
         if (asked.matches("[0-9]{1,9}")) {

@@ -3,19 +3,23 @@ package io.pgbaton.gateway.webhook;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to do about an alert.
+ * A reference to the runbook of an alert.
  *
- * @param place the page and its heading, relative to docs/
- * @param page where people open the gateway's page, which has the docs; null: nobody has said
+ * @param place the page and its anchor, relative to docs/
+ * @param page the public URL of the gateway's web page, which serves the docs; null if it is not
+ *     configured
  */
 record Runbook(String place, @Nullable String page) {
 
-    /** Its address; null where none is known. */
+    /** Returns the runbook's URL, or null if the gateway's URL is not configured. */
     @Nullable String address() {
         return page == null ? null : page.replaceFirst("/+$", "") + "/docs/" + place;
     }
 
-    /** For people: a chat makes a link of whatever looks like one, such as "refusals.md". */
+    /**
+     * Returns the URL or else a textual reference. That omits ".md", because chat programs would
+     * turn a name such as "refusals.md" into a link.
+     */
     String told() {
         String address = address();
         return address == null ? "see pgbaton's docs, " + place.replace(".md#", ", ") : address;

@@ -18,7 +18,10 @@ import java.util.Set;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Sends what people have asked for to see whether it arrives, and says what became of it. */
+/**
+ * Sends the test alerts that {@code pgbaton receivers test} requests, and stores each result in
+ * etcd.
+ */
 final class SampleSender {
 
     private static final Logger LOG = Logger.getLogger(SampleSender.class);
@@ -38,7 +41,7 @@ final class SampleSender {
         this.clock = clock;
     }
 
-    /** Sends each that waits, on a thread of its own. */
+    /** Sends each pending test alert, on its own thread. */
     void look() {
         for (Store.RawEntry entry : mirror.below(ReceiverKeys.samplesPrefix())) {
             Versioned<Sample> sample = mirror.view().read(entry, Sample.class);

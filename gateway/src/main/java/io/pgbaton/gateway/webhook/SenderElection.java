@@ -15,12 +15,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Tells all receivers that are declared while this gateway is the one that was elected to. */
+/**
+ * Takes part in the election of the gateway that sends alerts, and notifies all declared receivers
+ * while this gateway is elected.
+ */
 public final class SenderElection implements LeaderElection.Listener, AutoCloseable {
 
     private static final Duration TTL = Duration.ofSeconds(6);
 
-    /** Between two looks when nothing changes. */
+    /** The interval between checks while nothing changes. */
     private static final Duration LOOK = Duration.ofSeconds(2);
 
     private final Store store;
@@ -33,7 +36,7 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
 
     /**
      * @param id this gateway's name
-     * @param address its {@code host:port}
+     * @param address this gateway's {@code host:port}
      */
     public SenderElection(
             Store store, Mirror mirror, Post post, InstantSource clock, String id, String address) {
@@ -44,7 +47,7 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
         this.election = new LeaderElection(store, ReceiverKeys.sender(), id, address, TTL, this);
     }
 
-    /** Begins to take part in the election; returns at once. */
+    /** Joins the election. Does not block. */
     public void start() {
         election.start();
     }
@@ -67,7 +70,7 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
         }
     }
 
-    /** Alerts or receivers may have changed; returns at once. */
+    /** Signals that the alerts or receivers may have changed. Does not block. */
     public void changed() {
         wake.release();
     }
@@ -102,7 +105,7 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
         }
     }
 
-    /** Those of which something is on record, and no file. */
+    /** Returns the receivers that were removed but still have delivery records in etcd. */
     private Set<String> gone() {
         Set<String> names = new TreeSet<>();
         for (String prefix : List.of(ReceiverKeys.toldPrefix(), ReceiverKeys.deliveriesPrefix())) {

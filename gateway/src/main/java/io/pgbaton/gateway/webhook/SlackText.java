@@ -5,8 +5,9 @@ import io.pgbaton.gateway.domain.Message;
 import java.util.Map;
 
 /**
- * Plain text, in which Slack looks for no formatting, but for mentions and links all the same.
- * Source: Slack's manual, "Formatting text for app surfaces", "Escaping text".
+ * Formats a notification as plain text for Slack. The text is escaped, because Slack parses
+ * mentions and links even with formatting disabled. Source: Slack's manual, "Formatting text for
+ * app surfaces", "Escaping text".
  */
 final class SlackText {
 

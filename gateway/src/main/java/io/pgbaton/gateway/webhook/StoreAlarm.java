@@ -21,9 +21,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the receivers that the store is away, takes no writes, or has lost what it knew: then
- * nobody can be elected to tell them, or no alert can be stored. So each gateway tells it for
- * itself, to the receivers that it remembers; one that began without the store knows none.
+ * Notifies receivers when etcd is unreachable, rejects writes or has lost its data. In these cases
+ * no sender can be elected or no alert can be stored, so each gateway sends the notification
+ * itself, to the receivers that it last read from etcd. A gateway that started while etcd was down
+ * knows no receivers.
  */
 public final class StoreAlarm implements AutoCloseable {
 
@@ -32,10 +33,13 @@ public final class StoreAlarm implements AutoCloseable {
     private static final Set<String> FILES = Set.of("spec", "file");
     private static final Duration EVERY = Duration.ofSeconds(1);
 
-    /** Between two questions how the store's members are. */
+    /** The interval between queries of the etcd members' status. */
     private static final Duration ASK = Duration.ofSeconds(5);
 
-    /** An election of etcd's is over by then, and so is the restart of a member. */
+    /**
+     * How long etcd may be unreachable before the alert fires. A leader election or a member's
+     * restart takes less time.
+     */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final Mirror mirror;
@@ -65,7 +69,7 @@ public final class StoreAlarm implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("store-alarm").unstarted(this::run);
     }
 
-    /** Begins to look; returns at once. */
+    /** Starts the periodic checks. Does not block. */
     public void start() {
         thread.start();
     }
@@ -86,7 +90,7 @@ public final class StoreAlarm implements AutoCloseable {
         }
     }
 
-    /** Looks once. */
+    /** Checks etcd's state once, and wakes the workers. */
     void look() {
         Instant now = clock.instant();
         if (askedAt == null || !now.isBefore(askedAt.plus(ASK))) {
@@ -101,7 +105,8 @@ public final class StoreAlarm implements AutoCloseable {
             awaySince = null;
             boolean before = lost;
             lost = lost(declared);
-            // Those that are remembered are first told that it is over.
+            // After a data loss, keep the cached receivers for one more round, so that they get the
+            // resolution.
             if (!lost && !before) {
                 clusters = declared;
                 workers.serve(Told.receivers(mirror));
@@ -113,7 +118,10 @@ public final class StoreAlarm implements AutoCloseable {
         workers.wake();
     }
 
-    /** Those that have a cluster file; coordinators write other keys even where that was lost. */
+    /**
+     * Returns the clusters that have a cluster file. Other keys do not count, because coordinators
+     * write them even after the file was lost.
+     */
     private Set<String> declared() {
         String prefix = Key.clustersPrefix();
         return mirror.below(prefix).stream()
@@ -124,8 +132,8 @@ public final class StoreAlarm implements AutoCloseable {
     }
 
     /**
-     * Whether the store has lost what it knew: until the clusters go on, perhaps nobody else tells
-     * the receivers that are remembered.
+     * Returns whether etcd has lost its data. Until the clusters are recovered, this class may be
+     * the only one that notifies the cached receivers.
      */
     private boolean lost(Set<String> declared) {
         return declared.isEmpty()
@@ -133,7 +141,10 @@ public final class StoreAlarm implements AutoCloseable {
                         .anyMatch(entry -> entry.path().contains("/" + LOST + "/"));
     }
 
-    /** What this receiver is to know of the store: one alert, however many clusters it hears of. */
+    /**
+     * Returns the alerts about etcd for this receiver. An outage is one alert, however many
+     * clusters the receiver subscribes to.
+     */
     private Map<String, StandingAlert> standing(ReceiverSpec receiver) {
         Map<String, StandingAlert> standing = new TreeMap<>();
         Instant since = awaySince;
@@ -159,7 +170,7 @@ public final class StoreAlarm implements AutoCloseable {
                                 standing.put(cluster + "/" + alert.alert() + "/" + cluster, alert));
     }
 
-    /** Those whose primary gives its role back when it cannot reach the store. */
+    /** Returns the Patroni clusters, whose primary demotes itself when it cannot reach etcd. */
     private Set<String> ledByPatroni() {
         return clusters.stream()
                 .filter(
@@ -187,7 +198,7 @@ public final class StoreAlarm implements AutoCloseable {
                 since);
     }
 
-    /** What this process has told. */
+    /** An in-memory record of the notifications that this process has delivered. */
     private static final class Remembered implements DeliveryLog {
 
         private final Map<String, Map<String, StandingAlert>> told = new ConcurrentHashMap<>();
@@ -208,7 +219,9 @@ public final class StoreAlarm implements AutoCloseable {
             }
         }
 
-        /** The store, where that would be shown, is away. */
+        /**
+         * Does nothing, because the delivery status would be stored in etcd, which is unavailable.
+         */
         @Override
         public void delivery(String receiver, Delivery delivery) {}
     }

@@ -18,9 +18,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands in the store of one term's messages. Each call lasts until the store has answered, or
- * the term is over: then nothing more is written, and a successor tells again what is not on
- * record.
+ * The delivery records in etcd, written during this gateway's term as sender. Each call retries
+ * until etcd responds or the term ends. After that nothing more is written, and the next sender
+ * repeats the notifications that were not recorded.
  */
 record StoredDeliveryLog(Store store, Fence fence, Lease lease) implements DeliveryLog {
 
@@ -56,7 +56,7 @@ record StoredDeliveryLog(Store store, Fence fence, Lease lease) implements Deliv
         write(ReceiverKeys.delivery(receiver), delivery);
     }
 
-    /** A receiver is no more. */
+    /** Deletes the delivery records of a removed receiver. */
     void forget(String receiver) throws InterruptedException {
         for (String path : of(receiver).keySet()) {
             told(receiver, path, null);

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jboss.logging.Logger;
 
-/** Who is to be told of what, as the store has it. */
+/** Reads the declared receivers and the firing alerts from the cached copy of etcd. */
 final class Told {
 
     private static final Logger LOG = Logger.getLogger(Told.class);
 
     private Told() {}
 
-    /** The receivers that are declared, by name. */
+    /** Returns the declared receivers, by name. */
     static Map<String, ReceiverSpec> receivers(Mirror mirror) {
         Map<String, ReceiverSpec> declared = new TreeMap<>();
         for (Store.RawEntry entry : mirror.below(ReceiverKeys.declaredPrefix())) {
@@ -35,7 +35,7 @@ final class Told {
         return declared;
     }
 
-    /** The alerts of all clusters that stand, by path. */
+    /** Returns the firing alerts of all clusters, by path. */
     static Map<String, StandingAlert> alerts(Mirror mirror) {
         Map<String, StandingAlert> alerts = new TreeMap<>();
         for (Store.RawEntry entry : mirror.below(Key.alertsPrefix())) {

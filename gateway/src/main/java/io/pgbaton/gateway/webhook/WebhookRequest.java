@@ -19,17 +19,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as it goes over the wire.
+ * The body and headers of a notification's HTTP request.
  *
- * @param headers besides those of any request; signed as Standard Webhooks has it
+ * @param headers the format-specific headers; for CloudEvents, they include the Standard Webhooks
+ *     signature
  */
 record WebhookRequest(String body, Map<String, String> headers) {
 
     /**
-     * Writes and signs it.
+     * Builds the request in the receiver's format, and signs it if that format has signatures.
      *
-     * @param page where people open the gateway's page; null: nobody has said
-     * @throws UnusablePasswordFile when a secret cannot be used
+     * @param page the public URL of the gateway's web page; null if it is not configured
+     * @throws UnusablePasswordFile if a secret file cannot be used
      */
     static WebhookRequest of(
             ReceiverSpec receiver, Message message, Instant now, @Nullable String page) {

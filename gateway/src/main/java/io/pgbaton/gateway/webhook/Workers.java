@@ -5,20 +5,25 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/** A worker for each receiver that is declared; one that is declared anew gets a new one. */
+/**
+ * Runs one worker for each declared receiver, and replaces it when the receiver's definition
+ * changes.
+ */
 final class Workers {
 
     private final Function<ReceiverSpec, ReceiverWorker> factory;
     private final Map<String, ReceiverWorker> workers = new HashMap<>();
 
     /**
-     * @param factory makes one that runs
+     * @param factory creates and starts a worker
      */
     Workers(Function<ReceiverSpec, ReceiverWorker> factory) {
         this.factory = factory;
     }
 
-    /** These are declared now, by name. */
+    /**
+     * Starts and stops workers to match the currently declared receivers, which are given by name.
+     */
     void serve(Map<String, ReceiverSpec> declared) {
         for (ReceiverWorker worker : Map.copyOf(workers).values()) {
             String name = worker.receiver().name();

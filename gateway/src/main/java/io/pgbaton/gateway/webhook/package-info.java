@@ -1,4 +1,4 @@
-/** Tells receivers of alerts, again and again until they accept it. */
+/** Sends alert notifications to receivers, and retries until they are accepted. */
 @NullMarked
 package io.pgbaton.gateway.webhook;
 

@@ -18,7 +18,7 @@ public final class Alerts {
                 "pg1", name, severity, "pg1 <needs> you & me", "refusals.md#" + name, since);
     }
 
-    /** Signed with what lies in a file. */
+    /** Returns a CloudEvents receiver whose messages are signed with the secret in a file. */
     public static ReceiverSpec receiver(Path url, Path secret, String... clusters) {
         return new ReceiverSpec(
                 "on-call", ReceiverSpec.Format.CLOUDEVENTS, url, secret, null, List.of(clusters));

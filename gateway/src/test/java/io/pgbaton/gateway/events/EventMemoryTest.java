@@ -87,7 +87,10 @@ class EventMemoryTest {
         assertThat(take(reading)).containsExactly("a");
     }
 
-    /** Offsets begin at zero again, for those who read on, and for those who come back. */
+    /**
+     * A recreated topic's offsets restart at zero. This affects both connected and reconnecting
+     * subscribers.
+     */
     @Test
     void shouldGoOnWithATopicThatWasMadeAnew() throws InterruptedException {
         // Given
@@ -114,7 +117,7 @@ class EventMemoryTest {
         assertThat(reading.missed()).isFalse();
     }
 
-    /** Kafka's client reads from the start again where it has lost its place. */
+    /** Kafka's client rereads a topic from the beginning if it loses its position. */
     @Test
     void shouldNotTakeWhatIsReadAgainForANewTopic() throws InterruptedException {
         // Given

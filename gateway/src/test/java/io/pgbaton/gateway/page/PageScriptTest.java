@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The page's modules are checked like Java: types, names, returns, what nobody uses. */
+/**
+ * Checks the web page's JavaScript modules with a compiler, for type errors, unknown names, missing
+ * returns and unused variables.
+ */
 class PageScriptTest {
 
     private static final Path MODULES = Path.of("src/main/resources/META-INF/resources");

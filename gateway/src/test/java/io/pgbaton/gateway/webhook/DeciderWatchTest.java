@@ -44,7 +44,7 @@ class DeciderWatchTest {
         await().until(() -> alerts() == 0);
     }
 
-    /** Another one is elected within seconds. */
+    /** A new decider is elected within seconds, which must not raise the alert. */
     @Test
     void shouldBearAChangeOfTheDecider() {
         // Given

@@ -137,7 +137,7 @@ class HttpPostTest {
                 .contains("\"mrkdwn\":false");
     }
 
-    /** As PagerDuty's Events API v2 reads it: one incident for each alert. */
+    /** In PagerDuty's Events API v2, the same dedup_key makes both events refer to one incident. */
     @Test
     void shouldOpenAndResolveAnIncidentOfPagerDuty() throws Exception {
         // Given
@@ -256,7 +256,7 @@ class HttpPostTest {
         assertThat(requests).hasSize(2);
     }
 
-    /** Slack answers so while a channel is archived, and people bring channels back. */
+    /** Slack returns status 410 while a channel is archived, and a channel can be unarchived. */
     @ParameterizedTest
     @EnumSource(names = {"SLACK", "ALERTMANAGER"})
     void shouldGoOnWithAReceiverWhoseFormatKnowsNoEnd(ReceiverSpec.Format format) {
@@ -275,7 +275,7 @@ class HttpPostTest {
         assertThat(again).isInstanceOf(Answer.Accepted.class);
     }
 
-    /** Who tests wants the receiver's answer, not one that is remembered. */
+    /** A test alert must report the receiver's current response, not the cached status 410. */
     @Test
     void shouldAskAReceiverThatIsGoneWhenSomebodyTestsIt() {
         // Given
@@ -336,7 +336,9 @@ class HttpPostTest {
                 .containsEntry("Proxy-authorization", List.of("Basic Q09SUFxhbm46cEBzcyU="));
     }
 
-    /** Java's client shows no password there unless it is told to. */
+    /**
+     * By default, Java's HTTP client does not send a proxy password when it opens an HTTPS tunnel.
+     */
     @Test
     void shouldShowTheProxyItsPasswordOnTheWayToHttps() throws Exception {
         // Given
@@ -366,7 +368,7 @@ class HttpPostTest {
                 InstantSource.system(), Duration.ofSeconds(10), Map.of(name, address), null);
     }
 
-    /** The head of the first request. */
+    /** Refuses the first request to the proxy, and returns its request line and headers. */
     private static List<String> refuseTunnel(ServerSocket proxy) {
         try (Socket client = proxy.accept();
                 BufferedReader in =

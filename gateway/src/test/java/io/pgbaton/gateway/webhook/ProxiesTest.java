@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Curl, asked with the same variables, takes the same way. */
+/**
+ * Tests that the gateway selects the same proxy as curl does with the same environment variables.
+ */
 class ProxiesTest {
 
     @ParameterizedTest

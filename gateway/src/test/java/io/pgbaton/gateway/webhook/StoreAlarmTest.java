@@ -19,7 +19,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The store cannot hold an alert about itself: the gateway tells what it remembers. */
+/**
+ * Tests the alerts about etcd itself. etcd cannot store them, so the gateway sends them from its
+ * cached state.
+ */
 class StoreAlarmTest {
 
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
@@ -61,7 +64,7 @@ class StoreAlarmTest {
         assertThat(told.getLast().over()).isTrue();
     }
 
-    /** Patroni gives the role back when it cannot reach etcd: that stops writes. */
+    /** Patroni demotes the primary when it cannot reach etcd, which stops writes. */
     @Test
     void shouldSayThatPatroniLetsNobodyWriteWithoutTheStore() {
         // Given
@@ -78,7 +81,7 @@ class StoreAlarmTest {
                 .contains("Patroni lets nobody write to orders meanwhile");
     }
 
-    /** Coordinators run on, and write what they have to say of a cluster that etcd has lost. */
+    /** The coordinators keep running, and store alerts for a cluster whose file etcd has lost. */
     @Test
     void shouldTellRememberedReceiversWhatTheStoreHasLost() {
         // Given
