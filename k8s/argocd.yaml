@@ -1,4 +1,5 @@
-# Has ArgoCD keep a cluster as Git says: kubectl apply -f k8s/argocd.yaml. Set the address of your repository, and the overlay's path.
+# An ArgoCD Application that keeps a cluster in sync with Git. Set your repository's URL and the overlay's path, then run:
+# kubectl apply -f k8s/argocd.yaml
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:

@@ -1,5 +1,5 @@
-# Takes a backup, and ends when it is in the repository: kubectl create -n NAMESPACE -f k8s/backup-now.yaml
-# Where images come from a registry: sed 's,image: ,&registry.example.com/,' k8s/backup-now.yaml | kubectl create -n NAMESPACE -f -
+# A Job that takes a backup, and completes when the backup is in the repository: kubectl create -n NAMESPACE -f k8s/backup-now.yaml
+# With a registry: sed 's,image: ,&registry.example.com/,' k8s/backup-now.yaml | kubectl create -n NAMESPACE -f -
 apiVersion: batch/v1
 kind: Job
 metadata:

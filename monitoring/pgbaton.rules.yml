@@ -1,6 +1,6 @@
-# Rules for Prometheus; docs/monitoring.md says how to load them. pgbaton finds what is wrong by itself: the first rule hands
-# that on, the others tell what it cannot tell any more. Several gateways have the same metrics, hence the maxima. Links lead to the gateway's page where its
-# setting pgbaton.page is known.
+# Alerting rules for Prometheus; see docs/monitoring.md for how to load them. The first rule forwards pgbaton's own alerts. The others cover
+# conditions that pgbaton cannot report itself. The rules aggregate with max, because several gateways export the same metrics. Runbook
+# links point to the gateway's web page if its setting pgbaton.page is set.
 groups:
   - name: pgbaton
     rules:

@@ -1,10 +1,10 @@
-# What the pipeline's scripts share: an environment's settings, its cluster file, and the way to its cluster. They are run from the
-# top of the repository.
+# Functions shared by the pipeline's scripts: reading an environment's settings and cluster file, and connecting to its cluster. Run the
+# scripts from the root of the repository.
 # shellcheck shell=bash
 set -euo pipefail
 
 scripts=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd)
-# Where get-command unpacks it; one that is installed serves too.
+# The directory into which get-command unpacks the pgbaton command. A command that is already installed also works.
 command_folder=$PWD/.pgbaton/pgbaton-command
 PATH=$command_folder:$PATH
 work=$(mktemp -d)
@@ -21,7 +21,7 @@ need() {
     command -v "$1" >/dev/null || die "$1 is not on this runner's PATH; ${2:-install it}"
 }
 
-# read_settings ENVIRONMENT: its file has NAME=VALUE lines, which no shell reads.
+# read_settings ENVIRONMENT: reads the NAME=VALUE lines of the environment's file, without evaluating them as shell code.
 read_settings() {
     local line name
     [[ $# == 1 && $1 =~ ^[a-z0-9-]+$ ]] || die "name one environment, as in: $0 staging"
@@ -37,13 +37,13 @@ read_settings() {
         fi
     done <"$settings"
     [[ ${CLUSTER_FILE:+1}${OVERLAY:+1} == 1 ]] || die "$settings: set either CLUSTER_FILE, for servers, or OVERLAY, for Kubernetes"
-    # What both pgbaton and kubectl read; no time at all is "for ever" to kubectl.
+    # Accept only durations that both pgbaton and kubectl can parse. Zero is rejected, because kubectl would wait forever.
     [[ $PATIENCE =~ ^[1-9][0-9]*[smh]$ ]] || die "$settings: PATIENCE=$PATIENCE is no time such as 90s or 10m"
-    # Without it the command would ask the addresses of pgbaton's lab.
+    # Without PGBATON_ETCD, the pgbaton command would use its default etcd address.
     [[ -n $OVERLAY || -n ${PGBATON_ETCD-} ]] || die "$settings: say in PGBATON_ETCD where the cluster's etcd is"
 }
 
-# Checks the cluster file by itself, into $work/checked, and sets $cluster to its cluster's name.
+# Validates the cluster file offline, writes the report to $work/checked, and sets $cluster to the cluster's name.
 read_cluster_file() {
     need pgbaton "run $scripts/get-command first"
     [[ -z $OVERLAY ]] || build_overlay
@@ -52,8 +52,8 @@ read_cluster_file() {
     [[ $cluster =~ ^[^[:space:]]+$ ]] || die "$CLUSTER_FILE must declare one cluster, neither more nor less"
 }
 
-# Writes $work/objects.yaml, and the cluster file as the coordinators' init container will make it. kustomize prints each object
-# with sorted keys and one way to indent, so that lines can be picked from it.
+# Builds the overlay into $work/objects.yaml, and generates the cluster file as the coordinators' init container will. kustomize prints each
+# object with sorted keys and fixed indentation, so its output can be parsed line by line.
 build_overlay() {
     local objects=$work/objects.yaml variables
     if command -v kustomize >/dev/null; then
@@ -76,7 +76,8 @@ build_overlay() {
     env "${variables[@]}" bash k8s/images/pgbaton-cluster-file "$work/template" >"$CLUSTER_FILE"
 }
 
-# Hosts keep secrets as text, and commands want files: NAME_TEXT becomes a file that NAME names, until the script ends.
+# GitHub and GitLab provide secrets as text, but the commands need files. Writes each variable NAME_TEXT to a file that is deleted when the
+# script exits, and sets NAME to its path.
 write_secrets() {
     local name text
     for name in KUBECONFIG PGBATON_ETCD_TLS_{AUTHORITY,CERTIFICATE,KEY} PGBATON_ETCD_PASSWORD_FILE PGBATON_HTTP_{TLS_AUTHORITY,TOKEN_FILE}; do
@@ -87,15 +88,15 @@ write_secrets() {
     done
 }
 
-# All that comes between the settings and a word to the cluster.
+# Prepares to contact the cluster. Call it after read_settings.
 reach() {
     read_cluster_file
     write_secrets
     [[ -z $OVERLAY ]] || need kubectl
 }
 
-# on_cluster pgbaton ARGUMENT...: on Kubernetes only pods reach etcd, so it runs in one. The password goes there as the first line of
-# standard input, since arguments are logged.
+# on_cluster pgbaton ARGUMENT...: runs the command locally or, on Kubernetes, in a pod, because only pods can reach etcd. The password is
+# passed to the pod as the first line of standard input, because arguments are logged.
 on_cluster() {
     if [[ -z $OVERLAY ]]; then
         "$@"

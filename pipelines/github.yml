@@ -1,4 +1,5 @@
-# A cluster in Git, on GitHub: copy this to .github/workflows/cluster.yml. pgbaton's docs/pipelines.md says what to set up.
+# Deploys a cluster from Git with GitHub Actions. Copy this file to .github/workflows/cluster.yml, and see pgbaton's docs/pipelines.md for
+# the setup.
 name: cluster
 
 on:
@@ -9,14 +10,14 @@ on:
   workflow_dispatch:
 
 env:
-  # A pgbaton-command-VERSION-ARCH.tar.gz of the version that your clusters run, and its line of SHA256SUMS.
+  # The URL of pgbaton-command-VERSION-ARCH.tar.gz for the version that your clusters run, and its checksum from SHA256SUMS.
   COMMAND_URL: ""
   COMMAND_SHA256: ""
 
 permissions:
   contents: read
 
-# One run of main at a time, from its check to production; none is ended in the middle.
+# Only one run of main is active at a time, from the check to production. A run in progress is never canceled.
 concurrency:
   group: cluster-${{ github.ref }}
   cancel-in-progress: false
@@ -40,7 +41,7 @@ jobs:
     if: github.event_name != 'pull_request' && github.ref == 'refs/heads/main'
     needs: check
     environment: staging
-    # A runner that reaches this cluster.
+    # The runner must be able to reach this cluster.
     runs-on: [self-hosted, linux]
     timeout-minutes: 120
     env:

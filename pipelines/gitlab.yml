@@ -1,11 +1,11 @@
-# A cluster in Git, on GitLab: copy this to .gitlab-ci.yml. pgbaton's docs/pipelines.md says what to set up.
+# Deploys a cluster from Git with GitLab CI/CD. Copy this file to .gitlab-ci.yml, and see pgbaton's docs/pipelines.md for the setup.
 workflow:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
 
 variables:
-  # A pgbaton-command-VERSION-ARCH.tar.gz of the version that your clusters run, and its line of SHA256SUMS.
+  # The URL of pgbaton-command-VERSION-ARCH.tar.gz for the version that your clusters run, and its checksum from SHA256SUMS.
   COMMAND_URL: ""
   COMMAND_SHA256: ""
 
@@ -29,7 +29,7 @@ staging:
   needs: [check]
   environment: staging
   resource_group: staging
-  # A runner that reaches this cluster.
+  # The runner must be able to reach this cluster.
   tags: [pgbaton-staging]
   timeout: 2h
   rules:
@@ -44,7 +44,7 @@ staging:
 production:
   stage: production
   needs: [staging]
-  # Protect it: that says who may start this job.
+  # Protect this environment to control who may start this job.
   environment: production
   resource_group: production
   tags: [pgbaton-production]

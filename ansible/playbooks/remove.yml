@@ -1,6 +1,6 @@
 ---
-# Takes pgbaton away. PostgreSQL goes on as it is, its standbys too, and PgBouncer leads to the present primary: nobody
-# fails over any more.
+# Removes pgbaton. The primary and its standbys keep running, and PgBouncer keeps routing to the current primary, but there is no automatic
+# failover any more.
 - name: Remove pgbaton
   hosts: pgbaton
   gather_facts: false
@@ -27,7 +27,7 @@
         daemon_reload: true
       changed_when: false
 
-    # Otherwise it stays as keepalived does: clients connect to its address.
+    # An enabled watchdog is left running, like keepalived, because clients connect to its shared address.
     - name: Take pgpool-II's watchdog away, unless the variables ask for it
       ansible.builtin.include_role:
         name: pgbaton.cluster.watchdog
@@ -39,7 +39,7 @@
         name: [pgbaton-kafka, pgbaton-services, pgbaton]
         state: absent
 
-    # The certificates stay: PostgreSQL, PgBouncer and etcd go on with them.
+    # The certificates are kept, because PostgreSQL, PgBouncer and etcd still use them.
     - name: Remove what is left
       ansible.builtin.file:
         path: "{{ item }}"

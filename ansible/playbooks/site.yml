@@ -1,10 +1,10 @@
 ---
-# Makes the hosts of group pgbaton one cluster, or brings them up to date.
+# Installs a cluster on the hosts of the group pgbaton, or updates its configuration.
 - name: Make a cluster
   hosts: pgbaton
   gather_facts: false
   become: true
-  # What was written already takes effect also where a later task fails.
+  # Apply the configuration files that were already written, even if a later task fails.
   force_handlers: true
   roles:
     - role: pgbaton.cluster.pgbaton

@@ -1,5 +1,5 @@
 ---
-# Newer packages of pgbaton, then of PostgreSQL, host by host while clients write.
+# Upgrades the packages of pgbaton, then those of PostgreSQL, one host at a time. Clients can keep writing.
 - name: Upgrade pgbaton
   hosts: pgbaton
   gather_facts: false

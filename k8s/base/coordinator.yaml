@@ -1,4 +1,4 @@
-# Labels the nodes' pods by their roles, and restarts a node by deleting its pod.
+# The coordinator uses this account to label the PostgreSQL pods with their roles, and to restart a node by deleting its pod.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -13,7 +13,7 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]
-  # To keep failed pools out of it.
+  # The coordinator changes this Service's selector to exclude failed PgBouncer pods.
   - apiGroups: [""]
     resources: [services]
     resourceNames: [orders-rw]
@@ -41,7 +41,7 @@ spec:
     spec:
       enableServiceLinks: false
       serviceAccountName: failover-coordinator
-      # Its container mounts the token, the init container does not.
+      # The token is mounted explicitly in the coordinator's container, so that the init container does not get it.
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
@@ -57,7 +57,7 @@ spec:
           labelSelector:
             matchLabels: { app.kubernetes.io/name: failover-coordinator }
       initContainers:
-        # Declares the cluster, and changes it when the file has changed.
+        # Applies the cluster file: declares the cluster at the first start, and updates it when the file has changed.
         - name: declare
           image: pgbaton/pgbaton:0.1.0
           command: [pgbaton-declare, /etc/pgbaton/cluster.yaml]
@@ -115,13 +115,13 @@ spec:
       volumes:
         - name: cluster
           configMap: { name: cluster }
-        # The control role's.
+        # The control role's password.
         - name: passwords
           secret:
             secretName: pgbaton-passwords
             defaultMode: 0400
             items: [{ key: pgbaton, path: pgbaton }]
-        # What it shows and asks for: its certificate, and the services' token.
+        # The service's TLS certificate, and the token that authenticates HTTP requests between the services.
         - name: tls
           projected:
             defaultMode: 0400
@@ -130,7 +130,7 @@ spec:
               - secret: { name: pgbaton-passwords, items: [{ key: token, path: token }] }
         - name: tmp
           emptyDir: {}
-        # What Kubernetes' clients look for, as it is mounted by default.
+        # The service account's credentials, in the layout that Kubernetes mounts by default and its clients expect.
         - name: account
           projected:
             sources:

@@ -4,7 +4,7 @@ metadata:
   name: etcd
 spec:
   clusterIP: None
-  # Members find each other before any of them is ready.
+  # The members must resolve each other's names before any of them is ready.
   publishNotReadyAddresses: true
   selector: { app.kubernetes.io/name: etcd }
   ports:

@@ -62,18 +62,18 @@ spec:
             - { name: tls, mountPath: /run/secrets/tls, readOnly: true }
             - { name: tmp, mountPath: /tmp }
       volumes:
-        # The files of receivers of alerts, and no password.
+        # The URL and secret files of alert receivers. The gateway gets no database password.
         - name: receivers
           projected:
             defaultMode: 0400
             sources:
               - secret: { name: pgbaton-receivers, optional: true }
-              # Where the first release had them.
+              # The first release stored the receiver's files in this secret.
               - secret:
                   name: pgbaton-passwords
                   optional: true
                   items: [{ key: on-call.url, path: on-call.url }, { key: on-call.secret, path: on-call.secret }]
-        # What it shows and asks for: its certificate, and the services' token.
+        # The service's TLS certificate, and the token that authenticates HTTP requests between the services.
         - name: tls
           projected:
             defaultMode: 0400

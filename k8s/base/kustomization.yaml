@@ -24,7 +24,7 @@ patches:
         value:
           options: [{ name: timeout, value: "1" }, { name: attempts, value: "2" }, { name: no-tld-query }]
 configMapGenerator:
-  # A change of it restarts the coordinators, whose init container applies it.
+  # Changing the cluster file restarts the coordinators, whose init container applies it.
   - name: cluster
     files: [cluster.yaml]
   # The services' settings, which they read from the environment.
@@ -42,7 +42,7 @@ configMapGenerator:
       # Last known addresses, for a container that restarts during a DNS outage.
       - XDG_CACHE_HOME=/tmp/cache
       - KAFKA_BOOTSTRAP_SERVERS=kafka:9092
-  # Read when a server starts or reloads: a change must not restart all nodes at once, so the name stays.
+  # The servers read these files when they start or reload. The name has no hash suffix, so that a change does not restart the nodes.
   - name: postgres
     files: [postgresql.conf, pg_hba.conf, pgbackrest.conf]
     options: { disableNameSuffixHash: true }

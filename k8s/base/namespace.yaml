@@ -1,4 +1,4 @@
-# Overlays give it their name.
+# Each overlay renames this namespace.
 apiVersion: v1
 kind: Namespace
 metadata:

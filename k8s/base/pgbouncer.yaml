@@ -1,4 +1,4 @@
-# Where clients connect: it never changes, the databases behind it do.
+# The read-write endpoint for clients. Its address stays the same when the primary changes.
 apiVersion: v1
 kind: Service
 metadata:
@@ -8,14 +8,14 @@ spec:
   ports:
     - { name: pgbouncer, port: 6432, targetPort: pgbouncer }
 ---
-# Gives each pod a name of its own, by which pgbaton reaches its console.
+# Gives each PgBouncer pod its own DNS name, which pgbaton uses to reach the admin console.
 apiVersion: v1
 kind: Service
 metadata:
   name: pgbouncer
 spec:
   clusterIP: None
-  # The configurator leads a PgBouncer before clients may come.
+  # The pool-configurator must reach PgBouncer before the pod is ready for clients.
   publishNotReadyAddresses: true
   selector: { app.kubernetes.io/name: pgbouncer }
   ports:
@@ -53,10 +53,10 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: { app.kubernetes.io/name: pgbouncer }
-      # So long may transactions run on when the pod ends.
+      # Running transactions have this long to finish when the pod is terminated.
       terminationGracePeriodSeconds: 60
       initContainers:
-        # Runs beside PgBouncer, from before its start until after its end.
+        # A sidecar container: it starts before PgBouncer and stops after it.
         - name: pool-configurator
           restartPolicy: Always
           image: pgbaton/pgbaton:0.1.0
@@ -65,7 +65,7 @@ spec:
             - configMapRef: { name: services }
           env:
             - { name: PGBATON_INSTANCE, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
-            # The pool in cluster.yaml that has the pod's name.
+            # Manage the pool in cluster.yaml that has the same name as this pod.
             - { name: PGBATON_POOLS, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: PGBATON_HOSTS_FILE, value: /run/pgbouncer/hosts }
           ports:
@@ -97,13 +97,14 @@ spec:
             - { name: PGBOUNCER_USERS, value: "app pgbaton pgbaton_monitor" }
           ports:
             - { name: pgbouncer, containerPort: 6432 }
-          # Once it is led to a primary. That etcd is away takes no client from it.
+          # The pod is ready once PgBouncer routes to a primary. It stays ready during an etcd outage, so it keeps its clients.
           readinessProbe:
             exec: { command: [grep, --quiet, host=, /run/pgbouncer/databases.ini] }
             periodSeconds: 5
             timeoutSeconds: 10
           lifecycle:
-            # New clients go elsewhere first; then the image's SIGINT lets transactions end.
+            # Wait until the Service sends new clients to other pods. The image's stop signal, SIGINT, then lets running transactions
+            # finish.
             preStop:
               exec: { command: [sleep, "3"] }
           resources:
@@ -137,7 +138,7 @@ spec:
           emptyDir: { medium: Memory }
         - name: certificate
           secret: { secretName: pgbaton-pgbouncer, defaultMode: 0400 }
-        # What it shows and asks for: its certificate, and the services' token.
+        # The service's TLS certificate, and the token that authenticates HTTP requests between the services.
         - name: tls
           projected:
             defaultMode: 0400

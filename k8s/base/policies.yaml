@@ -1,4 +1,5 @@
-# Nobody from outside reaches a pod but by a label of his namespace, such as: kubectl label namespace shop pgbaton.io/clients=orders
+# Other namespaces can reach pgbaton's pods only if they have one of the labels below, for example:
+# kubectl label namespace shop pgbaton.io/clients=orders
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -27,7 +28,7 @@ spec:
       from:
         - namespaceSelector: { matchLabels: { pgbaton.io/clients: orders } }
 ---
-# Prometheus reads the services' ports, and etcd's for metrics.
+# Allows Prometheus to scrape the metrics of the services and of etcd.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -43,7 +44,7 @@ spec:
       from:
         - namespaceSelector: { matchLabels: { pgbaton.io/metrics: orders } }
 ---
-# An ingress leads browsers to the page.
+# Allows an ingress controller to reach the gateway's web page.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,4 +1,4 @@
-# Each node has an address that outlives its pod. There may be up to five.
+# Each PostgreSQL node has its own Service, so its address stays the same when its pod is replaced. Up to five nodes are supported.
 apiVersion: v1
 kind: Service
 metadata:
@@ -64,7 +64,7 @@ spec:
   ports:
     - { name: postgres, port: 5432 }
 ---
-# Reads, on the nodes that the coordinator has labelled for them.
+# The read-only endpoint. It routes to the nodes that the coordinator has labeled as serving reads.
 apiVersion: v1
 kind: Service
 metadata:
@@ -74,7 +74,7 @@ spec:
   ports:
     - { name: postgres, port: 5432 }
 ---
-# The primary without a pool, for what transaction pooling does not allow.
+# Routes directly to the primary, for clients that need features that transaction pooling does not support.
 apiVersion: v1
 kind: Service
 metadata:
@@ -91,9 +91,9 @@ metadata:
 spec:
   serviceName: postgres
   replicas: 3
-  # The primary may be any of them, so none waits for another.
+  # Any pod may be the primary, so no pod waits for another to start.
   podManagementPolicy: Parallel
-  # The coordinator counts on a standby again a moment after it streams.
+  # After a standby starts streaming, the coordinator needs a moment before it relies on that standby again.
   minReadySeconds: 5
   selector:
     matchLabels: { app.kubernetes.io/name: postgres }
@@ -116,7 +116,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: { app.kubernetes.io/name: postgres }
-      # A server that is stopped writes a checkpoint first.
+      # Allow time for PostgreSQL's shutdown checkpoint.
       terminationGracePeriodSeconds: 300
       containers:
         - name: postgres
@@ -124,19 +124,19 @@ spec:
           envFrom:
             - configMapRef: { name: services }
           env:
-            # Makes the database when there is none yet, and never again.
+            # This node initializes the database, only when the cluster is first created.
             - { name: PGBATON_FIRST_NODE, value: postgres-0 }
             - { name: PGBATON_CLUSTER, value: orders }
             - { name: PGBATON_DATABASES, value: orders }
           ports:
             - { name: postgres, containerPort: 5432 }
-          # No liveness probe: it would kill a long recovery, again and again.
+          # There is no liveness probe, because it would repeatedly kill a server during a long recovery.
           readinessProbe:
             exec: { command: [pgbaton-ready] }
             periodSeconds: 5
             timeoutSeconds: 4
           lifecycle:
-            # A drained or deleted primary hands its role on first: clients wait a moment, and none fails.
+            # Switch over before the primary's pod is evicted or deleted. Clients wait briefly and see no errors.
             preStop:
               exec: { command: [pgbaton-hand-over] }
           resources:
@@ -154,7 +154,7 @@ spec:
             - { name: certificate, mountPath: /run/secrets/tls, readOnly: true }
             - { name: backups, mountPath: /var/lib/pgbackrest }
             - { name: tmp, mountPath: /tmp }
-        # Lets the backup-scheduler read the data.
+        # pgBackRest's TLS server, through which the backup-scheduler reads the data directory.
         - name: pgbackrest
           image: pgbaton/postgres:0.1.0
           command: [tini, --, pgbaton-reload, /run/secrets/tls, /etc/pgbackrest, --, pgbackrest, server]
@@ -203,5 +203,5 @@ spec:
     - metadata: { name: data }
       spec:
         accessModes: [ReadWriteOnce]
-        # Room for two copies: a base backup is complete before it takes the old data's place.
+        # Allow space for two copies of the database: a re-clone completes its base backup before it replaces the old data.
         resources: { requests: { storage: 20Gi } }

@@ -1,4 +1,4 @@
-# The repository, as a share that all nodes reach. An S3 bucket in pgbackrest.conf does without it.
+# The backup repository, on a volume that all nodes share. It is not needed if pgbackrest.conf uses an S3 bucket.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -56,7 +56,7 @@ spec:
             timeoutSeconds: 10
           resources:
             requests: { cpu: 50m, memory: 192Mi }
-            # Also for the server of a drill's copy, and for the pgbaton command that people run here.
+            # This limit also covers the PostgreSQL server of a restore drill, and pgbaton commands that operators run in this pod.
             limits: { memory: 1Gi }
           securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
           volumeMounts:
@@ -68,7 +68,7 @@ spec:
             - { name: tls, mountPath: /run/secrets/tls, readOnly: true }
             - { name: tmp, mountPath: /tmp }
       volumes:
-        # The control role's.
+        # The control role's password.
         - name: passwords
           secret:
             secretName: pgbaton-passwords
@@ -80,10 +80,10 @@ spec:
           secret: { secretName: pgbaton-backups, defaultMode: 0400 }
         - name: backups
           persistentVolumeClaim: { claimName: backups }
-        # As large as the database, for as long as a drill runs.
+        # Holds a full copy of the database while a restore drill runs.
         - name: drills
           emptyDir: {}
-        # What it shows and asks for: its certificate, and the services' token.
+        # The service's TLS certificate, and the token that authenticates HTTP requests between the services.
         - name: tls
           projected:
             defaultMode: 0400

@@ -28,14 +28,14 @@ spec:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
-      # Away from the monitors of other vantages, but not from the pod that it replaces.
+      # Prefer a host without a monitor of another vantage. The pod that this one replaces in a rollout does not count.
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
               podAffinityTerm:
                 topologyKey: kubernetes.io/hostname
-                # No matchLabels: kustomize would add the vantage there, and a monitor would see only itself.
+                # Do not use matchLabels: kustomize would add the vantage label to it, and the selector would match only this monitor.
                 labelSelector:
                   matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [health-monitor] }]
                 mismatchLabelKeys: [pgbaton.io/vantage]
@@ -48,7 +48,7 @@ spec:
           env:
             - { name: PGBATON_INSTANCE, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: PGBATON_VANTAGE, valueFrom: { fieldRef: { fieldPath: "metadata.labels['pgbaton.io/vantage']" } } }
-            # The Service's name, which stands in the certificate.
+            # Advertise the Service's name, because the certificate is issued for that name.
             - { name: PGBATON_ADVERTISED_ADDRESS, value: "health-monitor-$(PGBATON_VANTAGE):8081" }
           ports:
             - { name: http, containerPort: 8081 }
@@ -76,13 +76,13 @@ spec:
             - { name: tls, mountPath: /run/secrets/tls, readOnly: true }
             - { name: tmp, mountPath: /tmp }
       volumes:
-        # The monitor role's, and that of PgBouncer's console.
+        # The passwords of the monitor role and of PgBouncer's admin console.
         - name: passwords
           secret:
             secretName: pgbaton-passwords
             defaultMode: 0400
             items: [{ key: pgbaton_monitor, path: pgbaton_monitor }, { key: pgbaton, path: pgbaton }]
-        # What it shows and asks for: its certificate, and the services' token.
+        # The service's TLS certificate, and the token that authenticates HTTP requests between the services.
         - name: tls
           projected:
             defaultMode: 0400

@@ -1,4 +1,4 @@
-# One for the primary alone would hold up every drain: a drained primary hands its role on.
+# The primary has no budget of its own, which would block every drain of its host. It switches over when it is evicted.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

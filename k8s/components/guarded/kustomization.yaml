@@ -31,7 +31,7 @@ patches:
             whenUnsatisfiable: ScheduleAnyway
             nodeTaintsPolicy: Honor
             labelSelector: { matchLabels: { app.kubernetes.io/name: etcd } }
-  # In a rollout, when new monitors start beside the old ones, it is the base's preference that keeps the new ones apart.
+  # During a rollout, new monitors start while the old ones still run. The base's pod anti-affinity then keeps the new ones apart.
   - target: { kind: Deployment, name: health-monitor-.* }
     patch: |
       - op: add

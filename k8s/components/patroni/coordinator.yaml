@@ -6,7 +6,7 @@ spec:
   template:
     spec:
       volumes:
-        # It asks the nodes as the monitor, and Patroni's API as pgbaton.
+        # The coordinator queries the nodes as the monitor role, and logs in to Patroni's REST API as pgbaton.
         - name: passwords
           secret:
             items: [{ key: pgbaton, path: pgbaton }, { key: pgbaton_monitor, path: pgbaton_monitor }]

@@ -7,7 +7,7 @@ spec:
     spec:
       containers:
         - name: etcd
-          # Patroni speaks JSON to etcd, by this gateway.
+          # Patroni uses etcd's JSON API, which the gRPC gateway provides.
           args: [--enable-grpc-gateway=true]
           env:
             - { name: ETCD_JSON, value: "yes" }

@@ -1,11 +1,11 @@
-# The classic chain: Patroni runs the nodes, clients come through PgBouncer and pgpool-II. docs/patroni.md tells more.
+# Patroni manages the nodes, and clients connect through PgBouncer and then pgpool-II. See docs/patroni.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 configMapGenerator:
   - name: cluster
     behavior: replace
     files: [cluster.yaml]
-  # Patroni reads it again by itself: a change must not restart all nodes at once, so the name stays.
+  # Patroni reloads this file when it changes. The name has no hash suffix, so that a change does not restart the nodes.
   - name: patroni
     files: [patroni.yaml]
     options: { disableNameSuffixHash: true }

@@ -10,9 +10,9 @@ spec:
         - name: pool-configurator
           env:
             - { name: POD, valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } } }
-            # Both pools of this pod in cluster.yaml.
+            # Manage both pools of this pod, by their names in cluster.yaml.
             - { name: PGBATON_POOLS, value: "pgbouncer-$(POD),pgpool-$(POD)", valueFrom: null }
-        # Runs beside its PgBouncer, until that has ended.
+        # A sidecar container: it stops only after the pod's PgBouncer has stopped.
         - name: pgpool
           restartPolicy: Always
           image: pgbaton/pgpool:0.1.0
@@ -37,7 +37,7 @@ spec:
             secretName: pgbaton-passwords
             defaultMode: 0400
             items: [{ key: app, path: app }, { key: pgbaton, path: pgbaton }, { key: pgbaton_monitor, path: pgbaton_monitor }]
-        # Through pgpool the configurator logs in as the monitor.
+        # The pool-configurator logs in through pgpool-II as the monitor role.
         - name: console
           secret:
             items: [{ key: pgbaton, path: pgbaton }, { key: pgbaton_monitor, path: pgbaton_monitor }]

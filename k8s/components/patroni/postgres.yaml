@@ -38,7 +38,7 @@ spec:
             httpGet: { path: /readiness, port: patroni, scheme: HTTPS }
             periodSeconds: 2
             timeoutSeconds: 2
-          # Patroni answers once it has found etcd.
+          # Patroni's REST API responds only after Patroni has connected to etcd.
           startupProbe:
             httpGet: { path: /liveness, port: patroni, scheme: HTTPS }
             periodSeconds: 2

@@ -1,9 +1,9 @@
-# For the way from the first release, which had no TLS: all parts offer it, and none asks for it yet. Apply an overlay with this
-# component, wait until all has rolled out, and apply it without.
+# For upgrading from the first release, which had no TLS: every component offers TLS, but none requires it yet. Apply an overlay with this
+# component, wait for all rollouts to finish, and then apply the overlay without it.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
-  # A pod of the first release cannot hand the write role on any more: people do that before they delete it.
+  # A pod of the first release can no longer switch over when it is stopped. An operator does that, and deletes each pod manually.
   - target: { kind: StatefulSet, name: postgres }
     patch: |
       - { op: add, path: /spec/updateStrategy, value: { type: OnDelete, rollingUpdate: null } }

@@ -1,4 +1,4 @@
-# More standbys for reads, 2 to 5 by their load. Commits wait for none of them, and none is ever made primary.
+# Adds 2 to 5 read replicas, scaled by their CPU load. Commits do not wait for them, and they are never promoted.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [readers.yaml]

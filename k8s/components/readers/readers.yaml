@@ -8,7 +8,7 @@ spec:
   maxReplicas: 5
   metrics:
     - { type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 70 } } }
-  # Each new one copies the database first.
+  # Scale down slowly, because each new replica must first clone the database.
   behavior: { scaleDown: { stabilizationWindowSeconds: 1800 } }
 ---
 apiVersion: apps/v1
@@ -16,7 +16,7 @@ kind: Deployment
 metadata:
   name: postgres-reader
 spec:
-  # No replicas: the autoscaler counts them.
+  # The replicas field is omitted, because the autoscaler sets it.
   selector:
     matchLabels: { app.kubernetes.io/name: postgres-reader }
   template:
@@ -64,7 +64,7 @@ spec:
             - { name: memory, mountPath: /dev/shm }
             - { name: tmp, mountPath: /tmp }
       volumes:
-        # It ends with its pod.
+        # This volume is deleted with its pod.
         - name: data
           ephemeral:
             volumeClaimTemplate:

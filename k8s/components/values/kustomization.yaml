@@ -1,4 +1,4 @@
-# Puts what an overlay's values.yaml says where it belongs.
+# Copies the settings in an overlay's values.yaml into the objects that use them.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 replacements:

@@ -1,4 +1,4 @@
-# One broker that forgets everything with its pod: events are news, the truth stands in etcd.
+# A single Kafka broker whose data is lost with its pod. Events are only notifications: the cluster state is stored in etcd.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,4 +1,4 @@
-# The cluster that people rely on. docs/kubernetes-production.md tells how to make it yours.
+# The production cluster. See docs/kubernetes-production.md for how to customize it.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: pgbaton-production

@@ -1,4 +1,4 @@
-# A cluster to rehearse changes on. docs/kubernetes-production.md tells how to make it yours.
+# A staging cluster for testing changes. See docs/kubernetes-production.md for how to customize it.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: pgbaton-staging

@@ -26,7 +26,7 @@
     enabled: true
     state: started
 
-# The unit may write to few folders.
+# The backup-scheduler's systemd unit may write only to the directories in its ReadWritePaths.
 - name: Let the scheduler write into a repository that is a folder
   ansible.builtin.copy:
     dest: /etc/systemd/system/pgbaton@backup-scheduler.service.d/repository.conf

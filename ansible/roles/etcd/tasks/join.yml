@@ -1,5 +1,5 @@
 ---
-# The others know the member that was on the host which this one replaces. They take the new one in its place.
+# Replaces the etcd member of a lost host. The remaining members still list the old member, so remove it and add this host instead.
 - name: Ask for the members
   ansible.builtin.command:
     argv: [sh, -ec, "{{ etcd_client }} --endpoints={{ etcd_others }} member list"]
@@ -18,7 +18,7 @@
         {{ etcd_client }} --endpoints={{ etcd_others }} member add {{ inventory_hostname }} --peer-urls={{ etcd_peer }}
   changed_when: true
 
-# Until the next boot: a member that has data no longer asks.
+# The drop-in is under /run and lasts until the next boot. Once a member has data, it ignores ETCD_INITIAL_CLUSTER_STATE.
 - name: Make the folder of what holds for its first start
   ansible.builtin.file:
     path: /run/systemd/system/etcd.service.d

@@ -1,5 +1,5 @@
 ---
-# Before the package, which starts a member of its own at once.
+# Configure etcd before installing the package, which immediately starts a member.
 - name: Configure etcd
   ansible.builtin.include_role:
     name: pgbaton.cluster.written

@@ -4,7 +4,7 @@
     name: nftables
     install_recommends: false
 
-# A name may lead to one of these.
+# A host name may resolve to an IPv6 address, so the firewall must allow those addresses too.
 - name: Ask for the host's IPv6 addresses
   ansible.builtin.command:
     argv: [sh, -c, "ip -6 -oneline address show scope global -temporary | sed -E 's,.* inet6 ([^/]+)/.*,\\1,'"]

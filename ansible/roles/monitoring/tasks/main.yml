@@ -6,7 +6,7 @@
   vars:
     written_path: "{{ monitoring_targets }}"
     written_text: "{{ lookup('ansible.builtin.template', 'targets.json.j2') | string }}"
-    # Those of who runs the playbook.
+    # Empty values leave the file owned by the user who runs the playbook.
     written_owner: ""
     written_group: ""
     written_kept: "{{ inventory_dir }}/.pgbaton-written"

@@ -1,5 +1,6 @@
 ---
-# Included, not imported: the handlers of that role would go by this one's conditions, also where Patroni runs nothing.
+# Use include_role, not import_role. Otherwise the postgres role's handlers would inherit this role's conditions, even in clusters without
+# Patroni.
 - name: Install PostgreSQL
   ansible.builtin.include_role:
     name: pgbaton.cluster.postgres
@@ -27,7 +28,7 @@
     enabled: true
     state: started
 
-# The first one makes the database; the others copy it.
+# Patroni initializes the database on the first node, and the other nodes clone it.
 - name: Wait for its server
   ansible.builtin.command:
     argv: [psql, --no-psqlrc, --command, select 1]

@@ -1,5 +1,5 @@
 ---
-# Each host makes its key and keeps it; the machine that runs the playbook signs the certificate.
+# Each host generates its own private key, which never leaves it. The Ansible control node signs the certificate.
 - name: Install what encryption needs
   ansible.builtin.apt:
     name: [openssl, ssl-cert]
@@ -37,7 +37,7 @@
 - name: Replace the host's certificate
   when: pgbaton_certificate_good.rc != 0
   block:
-    # Debian's group ssl-cert is that of servers which have a certificate.
+    # On Debian, servers read private keys through the group ssl-cert.
     - name: Make a key and ask for a certificate
       ansible.builtin.command:
         argv:
@@ -63,7 +63,7 @@
             -extfile <(echo "subjectAltName=$1,IP:127.0.0.1,DNS:localhost")
           - sign
           - "{{ 'IP' if pgbaton_host_address is regex('^[0-9.]+$') else 'DNS' }}:{{ pgbaton_host_address }}"
-        # Not in the environment, which Ansible puts on a command line.
+        # Pass the CA's key on standard input, because Ansible puts environment variables on the command line.
         stdin: "{{ pgbaton_secrets.authority }}\n{{ pgbaton_request.stdout }}"
       no_log: true
       delegate_to: localhost
@@ -77,7 +77,7 @@
         content: "{{ pgbaton_signed.stdout }}\n"
         mode: "0644"
 
-    # Kafka wants both in one file.
+    # Kafka needs the key and the certificate in one file, host.pem.
     - name: Take the new key
       ansible.builtin.command:
         argv:

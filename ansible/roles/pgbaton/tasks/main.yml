@@ -62,7 +62,7 @@
     update_cache: true
   changed_when: false
 
-# A newer one is installed host by host, not here on all at once.
+# This task does not upgrade the packages, which would affect all hosts at once. The upgrade playbook does that one host at a time.
 - name: Install pgbaton
   ansible.builtin.apt:
     name: [pgbaton, pgbaton-services]
@@ -94,7 +94,7 @@
 - name: Give the host a certificate
   ansible.builtin.import_tasks: certificates.yml
 
-# Leases, timeouts and backups go by it; whatever keeps time already stays.
+# Leases, timeouts and backups depend on the clock. An existing time synchronization service is kept.
 - name: Look for what keeps time
   ansible.builtin.command:
     argv: [systemctl, is-active, systemd-timesyncd, chrony, ntpsec, openntpd]

@@ -4,7 +4,7 @@
     name: pgbouncer
     install_recommends: false
 
-# The pool-configurator replaces its file in this folder; both programs read it.
+# The pool-configurator replaces its configuration fragment in this directory, and PgBouncer reads it.
 - name: Let the configurator write beside PgBouncer's settings
   ansible.builtin.file:
     path: /etc/pgbouncer/pgbaton
@@ -22,7 +22,7 @@
     mode: "0644"
     force: false
 
-# A new host has no server yet; any other's answer is as good.
+# This query fails on a new host, where PostgreSQL is not running yet. The result from any other host is used instead.
 - name: Ask for the clients' secrets
   ansible.builtin.command:
     argv:
@@ -59,7 +59,8 @@
     written_mode: "0600"
     written_notify: Reload PgBouncer
 
-# The package has started it with its own settings; later a restart would end the clients' sessions.
+# On the first run, restart PgBouncer, because the package started it with default settings. On later runs only reload it, because a restart
+# would disconnect the clients.
 - name: Configure PgBouncer
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
@@ -76,7 +77,7 @@
     state: directory
     mode: "0755"
 
-# PostgreSQL's folder is not there yet when the host boots.
+# PostgreSQL's runtime directory does not exist yet when PgBouncer starts at boot.
 - name: Give PgBouncer a folder of its own at each start
   ansible.builtin.copy:
     dest: /etc/systemd/system/pgbouncer.service.d/pgbaton.conf

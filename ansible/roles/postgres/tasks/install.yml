@@ -4,7 +4,7 @@
     name: postgresql-common
     install_recommends: false
 
-# The package would make and start one by itself.
+# By default, installing the package would create and start a database cluster.
 - name: Say how databases are made
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
@@ -21,7 +21,7 @@
     name: "postgresql-{{ pgbaton_postgres_version }}"
     install_recommends: false
 
-# Each upgrade of the package restarts the server, which would be a failover.
+# Upgrading the package restarts the server, which on the primary would cause a failover.
 - name: Upgrade it only when somebody asks for that
   ansible.builtin.dpkg_selections:
     name: "postgresql-{{ pgbaton_postgres_version }}"

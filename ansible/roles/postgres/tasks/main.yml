@@ -12,7 +12,7 @@
     path: "/etc/systemd/system/{{ postgres_unit }}.d/pgbaton.conf"
   register: postgres_asks
 
-# Once pgbaton leads a cluster, no host makes a database of its own: a new one gets its data from the present primary.
+# Once pgbaton manages the cluster (postgres_led), no host initializes its own database: a new host clones the current primary.
 - name: Say what is there
   ansible.builtin.set_fact:
     postgres_led: >-
@@ -60,7 +60,7 @@
   loop_control:
     label: "{{ item.file }}"
 
-# Before all other lines, which stay: the first that fits counts.
+# Insert this before the existing lines, because PostgreSQL uses the first line that matches.
 - name: Let pgbaton connect
   ansible.builtin.blockinfile:
     path: "{{ postgres_settings }}/pg_hba.conf"
@@ -104,6 +104,6 @@
     state: started
   when: not postgres_led or postgres_has_data.stat.exists
 
-# Before a new host copies the primary's data, which that host must be let in for.
+# Reload now, so that the primary's pg_hba.conf accepts a new host before that host clones it.
 - name: Bring PostgreSQL up to date
   ansible.builtin.meta: flush_handlers

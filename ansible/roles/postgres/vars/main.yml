@@ -3,7 +3,7 @@ postgres_unit: "postgresql@{{ pgbaton_postgres_version }}-main.service"
 postgres_data: "/var/lib/postgresql/{{ pgbaton_postgres_version }}/main"
 postgres_settings: "/etc/postgresql/{{ pgbaton_postgres_version }}/main"
 postgres_programs: "/usr/lib/postgresql/{{ pgbaton_postgres_version }}/bin"
-# The lines of pg_hba.conf that let pgbaton's roles in from the hosts of the cluster alone.
+# The lines of pg_hba.conf that allow pgbaton's roles to connect only from the hosts of the cluster.
 postgres_access: |
   {% for host in groups['pgbaton'] %}
   {% set address = hostvars[host].pgbaton_host_address %}

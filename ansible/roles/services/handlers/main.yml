@@ -6,7 +6,7 @@
     enabled: true
     daemon_reload: true
   loop: "{{ services_all }}"
-  # The others decide meanwhile.
+  # One host at a time, so that the services on the other hosts can still perform a failover.
   throttle: 1
 
 - name: Reload systemd

@@ -56,7 +56,7 @@
   ansible.builtin.include_tasks: restart.yml
   when: pgbaton_engine == 'streaming'
 
-# Started or restarted, once.
+# Run the restart handler first, so that a service is not started and then restarted.
 - name: Bring the services up to date
   ansible.builtin.meta: flush_handlers
 
@@ -95,18 +95,18 @@
   run_once: true
   when: pgbaton_take_over
 
-# From the end of this to the end of the next step nobody fails over.
+# There is no automatic failover between the end of this task and the end of the next one.
 - name: Silence whoever led the cluster
   ansible.builtin.include_tasks: silence.yml
   when: pgbaton_take_over
 
-# What others have applied since stays, but for what the variables have changed.
+# Changes that others made with "pgbaton apply" are kept. Only the settings whose variables have changed are updated.
 - name: Declare the cluster
   ansible.builtin.command:
     argv: "{{ services_apply + (['--dry-run'] if ansible_check_mode else []) }}"
     stdin: "{{ lookup('ansible.builtin.template', 'cluster.yaml.j2') }}"
   register: services_applied
-  # Another try does not change what is refused.
+  # Do not retry if pgbaton rejected the cluster file, because the result would be the same.
   until: services_applied.rc == 0 or 'is left as it is' in services_applied.stderr
   retries: 24
   delay: 5

@@ -8,7 +8,7 @@
   changed_when: false
   check_mode: false
 
-# The clients are not behind PgBouncer yet, and would lose their connections.
+# The playbook does not restart PostgreSQL itself, because the clients do not use PgBouncer yet and would lose their connections.
 - name: Say what is left to do
   ansible.builtin.debug:
     msg: >-

@@ -27,7 +27,7 @@
     src: /etc/ssh/ssh_host_ed25519_key.pub
   register: services_host_key
 
-# SSH itself adds lines to this file.
+# Manage only a block of this file, because SSH also adds lines to it.
 - name: Let the coordinator know the hosts
   ansible.builtin.blockinfile:
     path: /var/lib/pgbaton/.ssh/known_hosts

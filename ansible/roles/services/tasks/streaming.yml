@@ -1,5 +1,5 @@
 ---
-# From now on a server asks before it starts: an old primary comes back as a standby.
+# From now on, "pgbaton node prepare" runs before each start of PostgreSQL, so that an old primary comes back as a standby.
 - name: Have PostgreSQL ask pgbaton before it starts
   ansible.builtin.include_role:
     name: pgbaton.cluster.written

@@ -1,17 +1,18 @@
 ---
-# Two of those that no failover needs are enough.
+# The services on this host. Failover does not depend on the gateway or the backup-scheduler, so two of each are enough, except that HAProxy
+# needs a gateway on every host.
 services_all: >-
   {{ ['health-monitor', 'failover-coordinator', 'pool-configurator']
   + (['gateway'] if pgbaton_haproxy or inventory_hostname in groups['pgbaton'][:2] else [])
   + (['backup-scheduler'] if pgbaton_backups and inventory_hostname in groups['pgbaton'][:2] else []) }}
-# Each password and who may read it: groups of the services' units.
+# The group that may read each password file. The services' systemd units assign these groups.
 services_secrets: { control: pgbaton-control, monitor: pgbaton-monitor, pool: pgbaton-pool, token: pgbaton }
 services_apply: [pgbaton, apply, --tool, ansible, --file, /dev/stdin]
 services_postgres: "postgresql@{{ pgbaton_postgres_version }}-main.service"
 services_data: "/var/lib/postgresql/{{ pgbaton_postgres_version }}/main"
-# An odd number of them votes on the primary.
+# The hosts whose health-monitors vote on whether the primary has failed. Their number is odd.
 services_vantages: "{{ groups['pgbaton'][: ((groups['pgbaton'] | length - 1) // 2) * 2 + 1] }}"
-# What Kafka's clients need where it speaks TLS.
+# The settings of Kafka clients when TLS is enabled.
 services_kafka:
   security.protocol: SSL
   ssl.truststore.type: PEM

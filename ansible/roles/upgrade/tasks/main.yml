@@ -25,7 +25,7 @@
       changed_when: true
       when: upgrade_is_primary
 
-    # It restarts the server, unless Patroni runs it.
+    # Upgrading the package restarts PostgreSQL, unless Patroni manages it.
     - name: Upgrade the package
       ansible.builtin.apt:
         name: "{{ upgrade_package }}"

@@ -7,7 +7,7 @@
 - name: Take the watchdog away
   when: watchdog_there.stat.exists
   block:
-    # pgpool.conf may still include it.
+    # Empty the file instead of deleting it, because pgpool.conf may still include it.
     - name: Empty its settings
       ansible.builtin.include_role:
         name: pgbaton.cluster.written

@@ -1,5 +1,5 @@
 ---
-# The role pgpool comes next: it includes watchdog.conf, and restarts pgpool-II.
+# The pgpool role runs after this one. It includes watchdog.conf in pgpool.conf and restarts pgpool-II.
 - name: Install what the watchdog runs
   ansible.builtin.apt:
     name: [iproute2, iputils-arping, iputils-ping, socat, sudo]

@@ -1,31 +1,33 @@
 #!/bin/sh
-# write.sh FILE OWNER GROUP MODE CHECK KEPT [dry]: brings FILE to the text on standard input, as a playbook does with each run.
-# What people have changed in it since the last run stays. If they and the playbook have changed the same lines, FILE stays as
-# it is, and the exit status is 1. Prints a line for what it changed, or with "dry" would change.
+# Usage: write.sh FILE OWNER GROUP MODE CHECK KEPT [dry]
+# Updates FILE to the text on standard input, and keeps the local changes made since the playbook's last run (a three-way merge). If the
+# local changes conflict with the playbook's, FILE is not modified and the exit status is 1. Prints the name of FILE if it was changed or,
+# with "dry", would be changed.
 #
-# CHECK is a command that says whether a file of this kind is right, or empty. The folder KEPT has what the playbook wrote last.
+# CHECK is a command that validates the new content, or is empty. The directory KEPT holds a copy of what the playbook last wrote.
 set -eu
 umask 077
 file=$1 owner=$2 group=$3 mode=$4 check=$5 kept=$6$1 dry=${7-}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cat >"$work/new"
-# A link leads to the file that is meant.
+# If FILE is a symbolic link, update its target.
 if [ -L "$file" ]; then file=$(readlink -f "$file"); fi
 
-# What FILE is to be, where it is not that already.
+# Write the new content of FILE to $work/next, unless FILE is already up to date.
 if [ ! -e "$file" ]; then
     cp "$work/new" "$work/next"
 elif cmp -s "$work/new" "$file"; then
     :
 elif [ ! -e "$kept" ]; then
-    # Nobody knows whose it is: a package's, an earlier version's of this playbook, or a person's.
+    # There is no base for a merge: the file comes from a package, an earlier version of this playbook, or an administrator. Replace it, and
+    # keep a backup.
     cp "$work/new" "$work/next"
     cp -p "$file" "$work/old"
 elif cmp -s "$kept" "$work/new"; then
     :
 elif ! diff3 --merge "$file" "$kept" "$work/new" >"$work/next"; then
-    # A person who was asked to merge them has done so by now.
+    # The merge has a conflict. It counts as resolved if it was reported for the same text and the administrator has deleted FILE.wanted.
     if ! cmp -s "$kept.asked" "$work/new" 2>/dev/null || [ -e "$file.wanted" ]; then
         if [ -z "$dry" ]; then
             install -m 600 "$work/new" "$file.wanted"
@@ -46,7 +48,7 @@ if [ -e "$work/next" ]; then
         (umask 022 && mkdir -p "${file%/*}")
         cp "$work/next" "$file.new"
         if [ -e "$file" ] && [ -e "$kept" ]; then
-            # Somebody may have changed these, too.
+            # Keep the current owner and mode, which an administrator may have changed too.
             chown --reference="$file" "$file.new"
             chmod --reference="$file" "$file.new"
         else

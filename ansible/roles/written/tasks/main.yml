@@ -1,5 +1,5 @@
 ---
-# Also where the text is a secret: neither --diff nor --verbose shows it.
+# The text may be a secret, so neither --diff nor --verbose shows it.
 - name: Write it
   ansible.builtin.command:
     argv:
