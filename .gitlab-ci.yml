@@ -1,10 +1,10 @@
-# Builds a release of pgbaton from a tag, and puts its files into the project's package registry: docs/pipelines.md.
+# Builds a release of pgbaton from a tag, and uploads its files to the project's package registry. See docs/pipelines.md.
 workflow:
   rules:
     - if: $CI_COMMIT_TAG =~ /^v[0-9.]+$/
 
 release:
-  # A runner with the shell executor, Docker, and sudo without a password.
+  # Requires a runner with the shell executor, Docker, and passwordless sudo.
   tags: [pgbaton-release]
   resource_group: release
   timeout: 5h
@@ -14,12 +14,12 @@ release:
     - sudo --set-home ./pgbaton demo --backup
     - cd target/dist
     - sha256sum --check --strict SHA256SUMS
-    # The checksums last: where they are, all is.
+    # Upload the checksums last, so that their presence shows that the upload is complete.
     - |
       for file in pgbaton* SHA256SUMS; do
         curl --fail --silent --show-error --header @- --upload-file "$file" <<<"JOB-TOKEN: $CI_JOB_TOKEN" \
           "$CI_API_V4_URL/projects/$CI_PROJECT_ID/packages/generic/pgbaton/${CI_COMMIT_TAG#v}/$file" || exit
       done
-  # The runner could not clean up after root.
+  # The runner cannot delete files that are owned by root.
   after_script:
     - sudo chown --recursive --no-dereference "$(id -u):$(id -g)" "$CI_PROJECT_DIR"

@@ -38,7 +38,7 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
     <quarkus.version>3.33.2</quarkus.version>
-    <!-- 0.8.6 and later need Vert.x 5 and fail at the first call; the enforcer below bans them. -->
+    <!-- jetcd 0.8.6 and later need Vert.x 5 and fail at the first call; the enforcer rule below bans them. -->
     <jetcd.version>0.8.5</jetcd.version>
     <kafka-broker.version>4.1.1</kafka-broker.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -61,16 +61,16 @@
     <pitest-plugin.version>1.25.9</pitest-plugin.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
 
-    <!-- Heap-bounded and quiet: Vert.x and Netty warn about Unsafe and native access on 25. -->
+    <!-- Limits the heap, and silences the warnings about Unsafe and native access that Vert.x and Netty cause on Java 25. -->
     <test.jvm.args>-Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm.args>
-    <!-- Where the libraries' logs go in tests: nowhere, unless a module has what takes them. -->
+    <!-- Discards the libraries' logs in tests, unless a module overrides this with a logging backend. -->
     <test.logging>-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=WARN</test.logging>
     <argLine/>
     <quick>false</quick>
     <units.skip>false</units.skip>
     <quarkus.devservices.enabled>false</quarkus.devservices.enabled>
     <quarkus.analytics.disabled>true</quarkus.analytics.disabled>
-    <!-- Laid out for AOT caches, which halve the CPU of a start; without one it is an ordinary fast-jar. -->
+    <!-- This layout supports AOT caches, which halve the CPU time of a start. Without a cache it works like an ordinary fast-jar. -->
     <quarkus.package.jar.type>aot-jar</quarkus.package.jar.type>
   </properties>
 
@@ -94,7 +94,7 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <!-- The fixtures that its pom.xml names. -->
+        <!-- The test fixtures listed in that module's pom.xml. -->
         <groupId>io.pgbaton</groupId>
         <artifactId>pgbaton-cluster</artifactId>
         <version>${project.version}</version>
@@ -145,7 +145,7 @@
         <artifactId>jetcd-grpc</artifactId>
         <version>${jetcd.version}</version>
         <exclusions>
-          <!-- The stubs are used over grpc-netty directly. -->
+          <!-- pgbaton uses the gRPC stubs directly over grpc-netty. -->
           <exclusion>
             <groupId>io.vertx</groupId>
             <artifactId>vertx-grpc</artifactId>
@@ -258,7 +258,7 @@
             <argLine>@{argLine} ${test.jvm.args} ${test.logging}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
-              <!-- Not in a junit-platform.properties: Quarkus has one, and only one counts. -->
+              <!-- Set here instead of in junit-platform.properties: Quarkus ships such a file, and JUnit reads only one. -->
               <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
             </systemPropertyVariables>
@@ -269,7 +269,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire-plugin.version}</version>
           <configuration>
-            <!-- A java that runs in a network namespace of its own: the lab's ports are always free there. -->
+            <!-- A wrapper that runs java in its own network namespace, where the lab's ports are always free. -->
             <jvm>${maven.multiModuleProjectDirectory}/lab/scripts/netns/bin/java</jvm>
             <environmentVariables>
               <PGBATON_JAVA>${java.home}/bin/java</PGBATON_JAVA>
@@ -311,12 +311,12 @@
             <timestampedReports>false</timestampedReports>
             <parseSurefireArgLine>false</parseSurefireArgLine>
             <failWhenNoMutations>false</failWhenNoMutations>
-            <!-- On a busy machine a mutant must not pass for noticed because its tests were slow. -->
+            <!-- A long timeout, so that on a busy machine a mutant does not count as killed only because its tests were slow. -->
             <timeoutConstant>12000</timeoutConstant>
             <jvmArgs>
               <jvmArg>-Xmx512m</jvmArg>
               <jvmArg>-XX:+UseSerialGC</jvmArg>
-              <!-- A mutant shows in few tries, or in none. -->
+              <!-- Property tests detect a mutant within a few tries or not at all. -->
               <jvmArg>-Djqwik.tries.default=25</jvmArg>
               <jvmArg>-Djqwik.database=${project.build.directory}/jqwik-database</jvmArg>
               <jvmArg>-Djqwik.reporting.onlyfailures=true</jvmArg>
@@ -372,7 +372,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- -Pmutation: PIT runs the tests that it needs; the others have their own build. -->
+      <!-- -Pmutation: skips the normal test run, because PIT runs the tests that it needs and the regular build runs the rest. -->
       <id>mutation</id>
       <build>
         <plugins>
@@ -387,7 +387,7 @@
       </build>
     </profile>
     <profile>
-      <!-- -Dnative: native executables of the services; needs a GraalVM, or -Dquarkus.native.sources-only=true. -->
+      <!-- -Dnative: builds native executables of the services; needs GraalVM, or -Dquarkus.native.sources-only=true. -->
       <id>native</id>
       <activation>
         <property>
@@ -398,7 +398,7 @@
         <quarkus.native.enabled>true</quarkus.native.enabled>
         <!-- The default, x86-64-v3, aborts on the CPU types that Proxmox and QEMU emulate by default. -->
         <quarkus.native.march>compatibility</quarkus.native.march>
-        <!-- The build fixes the TLS groups; the JDK's default is a costly post-quantum exchange. -->
+        <!-- A native executable's TLS groups are fixed at build time, and the JDK's default is an expensive post-quantum key exchange. -->
         <quarkus.native.additional-build-args>-J-Djdk.tls.namedGroups=x25519\,secp256r1\,secp384r1\,secp521r1</quarkus.native.additional-build-args>
         <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
       </properties>

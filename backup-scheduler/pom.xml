@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>pgbaton-backup-scheduler</artifactId>
-  <description>Service: backups by schedule, and drills that prove them</description>
+  <description>Service: takes scheduled backups, and verifies them with restore drills</description>
 
   <properties>
     <test.logging>-Djava.util.logging.manager=org.jboss.logmanager.LogManager</test.logging>

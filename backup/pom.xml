@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>pgbaton-backup</artifactId>
-  <description>The backup tools, and what restores and proves a backup</description>
+  <description>Takes, restores and verifies backups with pgBackRest or WAL-G</description>
 
   <dependencies>
     <dependency>
@@ -46,7 +46,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The fixtures that other modules' tests use too. -->
+            <!-- Test fixtures that other modules' tests also use. -->
             <goals>
               <goal>test-jar</goal>
             </goals>

@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>pgbaton-cluster</artifactId>
-  <description>What a cluster is: spec, topology, epoch, LSN, durability rule; the etcd store; the PostgreSQL node client</description>
+  <description>The cluster model (cluster file, topology, epoch, LSN, quorum rule) and its storage in etcd</description>
 
   <dependencies>
     <dependency>
@@ -51,7 +51,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The fixtures that other modules' tests use too. -->
+            <!-- Test fixtures that other modules' tests also use. -->
             <goals>
               <goal>test-jar</goal>
             </goals>
@@ -77,7 +77,7 @@
       <!-- ./mvnw -Pmutation -pl events,cluster,http,operations,failover-coordinator verify -->
       <id>mutation</id>
       <properties>
-        <!-- -Dmutation.classes=...: some of them only -->
+        <!-- Set -Dmutation.classes=... to mutate only some of the classes. -->
         <mutation.classes>io.pgbaton.cluster.domain.*</mutation.classes>
       </properties>
       <build>

@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>pgbaton-connect</artifactId>
-  <description>How pgbaton reaches etcd, PostgreSQL, Kafka, pgpool-II and its own services</description>
+  <description>Clients for etcd, PostgreSQL, Kafka, pgpool-II and pgbaton's own services</description>
 
   <dependencies>
     <dependency>
@@ -52,7 +52,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The fixtures that other modules' tests use too. -->
+            <!-- Test fixtures that other modules' tests also use. -->
             <goals>
               <goal>test-jar</goal>
             </goals>

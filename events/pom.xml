@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>pgbaton-events</artifactId>
-  <description>The contract: event records, topics, codec, JSON Schemas, AsyncAPI. Plain Java 17, no framework</description>
+  <description>The public event API: event records, topics, codec, JSON Schemas and AsyncAPI. Plain Java 17, no framework</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

@@ -9,12 +9,12 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>pgbaton-failover-coordinator</artifactId>
-  <description>Service: verdicts, lease, recovery, switchover, rejoin</description>
+  <description>Service: detects a failed primary, and carries out failovers, switchovers and rejoins</description>
 
   <properties>
-    <!-- The model runs the recovery on virtual threads with a scheduler of its own (docs/model.md). -->
+    <!-- The model checker runs the recovery on virtual threads with its own scheduler (docs/model.md). -->
     <argLine>--add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</argLine>
-    <!-- It computes for minutes and keeps millions of worlds: what suits short tests makes it several times slower. -->
+    <!-- The model checker runs for minutes and keeps millions of states; the JVM options for short tests would make it several times slower. -->
     <test.jvm.args>-Xmx8g -XX:+UseParallelGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <test.logging>-Djava.util.logging.manager=org.jboss.logmanager.LogManager</test.logging>
   </properties>
@@ -106,7 +106,7 @@
       <!-- ./mvnw -Pmutation -pl events,cluster,http,operations,failover-coordinator verify -->
       <id>mutation</id>
       <properties>
-        <!-- -Dmutation.classes=...: some of them only -->
+        <!-- Set -Dmutation.classes=... to mutate only some of the classes. -->
         <mutation.classes>io.pgbaton.coordinator.domain.*</mutation.classes>
       </properties>
       <build>

@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>pgbaton-health-monitor</artifactId>
-  <description>Service: observes nodes, pools and etcd; publishes observations</description>
+  <description>Service: probes nodes, pools and etcd, and publishes the observations</description>
 
   <properties>
     <test.logging>-Djava.util.logging.manager=org.jboss.logmanager.LogManager</test.logging>

@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>pgbaton-http</artifactId>
-  <description>What all services' HTTP has in common: certificates and the token</description>
+  <description>TLS certificates and token authentication for the HTTP endpoints of all services</description>
 
   <dependencies>
     <dependency>

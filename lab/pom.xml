@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>pgbaton-lab</artifactId>
-  <description>Starts the real thing on one machine: PostgreSQL, etcd, Kafka, pools; demo, chaos, benchmarks</description>
+  <description>Runs real PostgreSQL, etcd, Kafka and pool servers on one machine, for demos, chaos tests and benchmarks</description>
 
   <properties>
     <test.logging/>
@@ -122,7 +122,7 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <!-- The playbook's settings of PgBouncer are the lab's, too. -->
+        <!-- The lab uses the same PgBouncer settings as the playbook. -->
         <directory>../ansible/roles/pgbouncer/files</directory>
       </resource>
     </resources>
@@ -133,7 +133,7 @@
         <version>${dependency-plugin.version}</version>
         <executions>
           <execution>
-            <!-- The class path the entry script runs this module on. -->
+            <!-- Copies the libraries for the class path with which the entry script runs this module. -->
             <phase>package</phase>
             <goals>
               <goal>copy-dependencies</goal>

@@ -1,4 +1,4 @@
-# Builds a release of pgbaton from a tag, and leaves it as a draft for a person to publish: docs/pipelines.md.
+# Builds a release of pgbaton from a tag, as a draft for a maintainer to publish. See docs/pipelines.md.
 name: release
 
 on:
@@ -30,7 +30,7 @@ jobs:
       - uses: actions/upload-artifact@v4
         with: { name: dist, path: target/dist, if-no-files-found: error, compression-level: 1, retention-days: 7 }
 
-  # A job of its own, so that nothing that the build has fetched runs beside a token that may write.
+  # A separate job, so that no code downloaded by the build runs with a token that has write access.
   draft:
     needs: build
     runs-on: ubuntu-24.04

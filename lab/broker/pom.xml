@@ -11,7 +11,7 @@
   </parent>
   <artifactId>pgbaton-lab-broker</artifactId>
   <packaging>pom</packaging>
-  <description>The lab's Kafka broker: its jars in a folder of their own, never on a service's class path</description>
+  <description>The lab's Kafka broker, with its jars in a separate directory so that they are never on a service's class path</description>
 
   <dependencies>
     <dependency>

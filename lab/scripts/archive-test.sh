@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# archive-test.sh PACKAGES: the README's first lines, as somebody without rights or Java types them, against a real server.
-# Runs in the toolbox, in a network of its own.
+# archive-test.sh PACKAGES: tests the README's quick start against a real server, as an unprivileged user without Java.
+# Runs in the toolbox, in its own network namespace.
 set -euo pipefail
 bin=/usr/lib/postgresql/17/bin
 work=$(mktemp -d)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# boot.sh IMAGE RUN NAME: boots a host of ./pgbaton hosts. Started in mount, PID, UTS, IPC, cgroup and network namespaces of
-# its own; what it mounts ends with them.
+# boot.sh IMAGE RUN NAME: boots one host for "./pgbaton hosts". Must be started in new mount, PID, UTS, IPC, cgroup and network namespaces;
+# its mounts disappear with them.
 set -euo pipefail
 image=$1 run=$2 name=$3
 root=$run/$name/root
@@ -9,7 +9,7 @@ hostname "$name"
 mount -t overlay overlay -o "lowerdir=$image/root,upperdir=$run/$name/upper,workdir=$run/$name/work" "$root"
 cd "$root"
 mount -t proc proc proc
-# The kernel's own settings are this machine's; those of the network are the host's.
+# Kernel settings are shared with this machine, so they are read-only. Only the network settings belong to the host.
 mount --bind proc/sys proc/sys
 mount --bind proc/sys/net proc/sys/net
 mount -o remount,bind,ro proc/sys
@@ -36,5 +36,5 @@ mount --bind "$run/shared" srv/shared
 mkdir -p mnt/old
 pivot_root . mnt/old
 umount --lazy /mnt/old
-# This machine's clock is not theirs to set.
+# Drop CAP_SYS_TIME, so that the host cannot set this machine's clock.
 exec setpriv --bounding-set=-sys_time env -i container=pgbaton PATH=/usr/sbin:/usr/bin:/sbin:/bin /sbin/init

@@ -1,7 +1,7 @@
-# Builds when a source is newer than the last build.
+# Builds the project if any source file is newer than the last build.
 # shellcheck shell=bash
 
-# How Maven and its wrapper say that something could not be fetched or written.
+# Matches the errors of Maven and its wrapper for a failed download or a full disk.
 not_the_sources='No space left|Failed to fetch|Could not transfer|Unknown ?[Hh]ost|Network is unreachable|Connection (refused|timed out)'
 
 ensure_built() {
@@ -15,7 +15,7 @@ ensure_built() {
     [[ ! -e $built || -n $(newer_sources "$built") || ! -d $here/lab/target/lib ]] || { exec 8>&-; return; }
     say "building (the first time also fetches the libraries: some minutes)"
     touch "$built.starting"
-    # Copied libraries are never removed by Maven: one that is no longer needed would stay on the class path.
+    # Maven never removes copied libraries, so one that is no longer needed would stay on the class path.
     rm -rf "$here/lab/target/lib" "$here/cli/target/lib"
     forget_removed_sources
     (network=host && cd -- "$here" && enter ./mvnw -B -Dquick -Dstyle.color=never package 8>&-) 2>&1 | tee "$log" | progress ||
@@ -24,7 +24,8 @@ ensure_built() {
     exec 8>&-
 }
 
-# Maven leaves the classes of sources that were moved or removed, and does not compile anew who knew them: then all go.
+# Deletes all compiled classes if any class has lost its source file. Maven keeps the classes of moved or deleted sources, and does not
+# recompile the classes that depend on them.
 forget_removed_sources() {
     local kind folder class name
     for kind in classes:main test-classes:test; do
@@ -43,9 +44,9 @@ forget_removed_sources() {
 build_failed() {
     local said todo=()
     said=$(grep -m 5 -E '^\[ERROR\]|cannot run|^Error|^Exception|Failed to' "$1" || tail -n 5 "$1")
-    # Java's "Exception in thread "main" java.net.UnknownHostException: HOST" as "UnknownHost: HOST".
+    # Shorten Java's "Exception in thread "main" java.net.UnknownHostException: HOST" to "UnknownHost: HOST".
     said=$(sed -E 's/^Exception in thread "[^"]*" ([a-z]+\.)*([A-Za-z]+)Exception/\2/' <<<"$said")
-    # An error in the sources is none of the machine's.
+    # Give advice about the machine only for network and disk errors, not for errors in the sources.
     if grep -qE "$not_the_sources" "$1"; then todo=("$(advice "$1") Run it again when mended."); fi
     die "the build failed." "$said" "${todo[@]+"${todo[@]}"}" "The whole log: $1"
 }
@@ -56,7 +57,7 @@ newer_sources() {
     find "$here"/*/src/main -newer "$1" -print -quit 2>/dev/null
 }
 
-# Shows Maven's log by its modules, not by its lines.
+# Reduces Maven's log to one progress line per module, and one per 200 downloads.
 progress() {
     local line count=0
     while IFS= read -r line; do

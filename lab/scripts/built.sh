@@ -1,9 +1,9 @@
-# What was built, as packages and images take it.
+# Arranges the build output for the packages and images.
 # shellcheck shell=bash
 
 services=(health-monitor failover-coordinator pool-configurator gateway backup-scheduler)
 
-# lay_out_services FOLDER: each service in a folder of its name: its native executable, or its jars if these are newer.
+# lay_out_services DIRECTORY: copies each service into its own subdirectory, as a native executable, or as jars if those are newer.
 lay_out_services() {
     local to=$1 service executable
     for service in "${services[@]}"; do
@@ -17,7 +17,7 @@ lay_out_services() {
     done
 }
 
-# Links jars that several services have to one file.
+# Replaces identical jars of different services with hard links to one file.
 link_doubles() {
     local sum file last='' first=''
     find "$1" -type f -name '*.jar' -exec sha256sum {} + | sort | while read -r sum file; do

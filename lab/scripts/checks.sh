@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# checks.sh CHECKOUT [MAVEN-ARGUMENTS...]: everything that needs no lab: checks, unit tests, linters, the entry script's own words.
-# It makes what a release has, too, but for native executables.
-# It works in a copy of the checkout, since labs run on what is built there, and with what they leave of the processors.
+# checks.sh CHECKOUT [MAVEN-ARGUMENTS...]: runs everything that needs no lab: static checks, unit tests, linters, and the tests of the
+# archive and the pipelines. Also builds the release files, except for the native executables.
+# Works in a copy of the checkout, because labs are running on the checkout's build output, and at a low CPU priority.
 set -uo pipefail
 here=$1
 shift
@@ -12,13 +12,13 @@ copy=$here/target/checks
 . "$here/lab/scripts/toolbox.sh"
 ensure_toolbox
 
-# Where the kernel weighs sessions against each other (sched(7), autogroup), a nice value counts within one only. With some tenth of
-# a processor the unit tests that speak HTTP keep their time-outs.
+# With autogroup scheduling (see sched(7)), a nice value applies only within a session, so set the session's too. Nice 10 leaves about a
+# tenth of a CPU, which is enough for the HTTP unit tests to meet their timeouts.
 echo 10 2>/dev/null >/proc/self/autogroup || :
 renice -n 10 $$ >/dev/null
 
 scripts() {
-    # The parts of the entry script share variables, which each alone does not show.
+    # SC2034 and SC2154 are excluded because the entry script's files share variables, which ShellCheck cannot see in a single file.
     [[ ! -x $toolbox/usr/bin/shellcheck ]] ||
         "$copy/pgbaton" toolbox shellcheck --severity=warning --exclude=SC2034,SC2154 --external-sources \
             --source-path=SCRIPTDIR pgbaton lab/scripts/*.sh lab/kubernetes/{kube,*.sh} k8s/make-secrets k8s/images/* \
@@ -46,7 +46,7 @@ archive() { "$copy/pgbaton" toolbox unshare --net lab/scripts/archive-test.sh "$
 pipelines() { "$copy/pgbaton" toolbox lab/scripts/pipelines-test.sh "$copy" >target/pipelines-test.txt; }
 
 failed=0
-# part NAME COMMAND...: its words go into a log of that name, and are told only if it fails.
+# part NAME COMMAND...: runs the command with its output in target/NAME.log, and prints the end of the log if it fails.
 part() {
     local name=$1 log=$here/target/$1.log
     shift

@@ -1,9 +1,9 @@
-# What the entry script's parts share: words, places, and what this machine must offer.
+# Shared by the entry script's files: messages, directories, and checks of this machine's prerequisites.
 # shellcheck shell=bash
 
 say() { printf 'pgbaton: %s\n' "$*" >&2; }
 
-# die WHAT-AND-WHERE WHAT-TO-DO...
+# die PROBLEM ADVICE...: prints the error and each line of advice, and exits with status 1.
 die() {
     printf 'pgbaton: %s\n' "$1" >&2
     shift
@@ -11,10 +11,10 @@ die() {
     exit 1
 }
 
-# The machine's own PATH may lack the sbin folders (su, cron), and chroot lives there.
+# PATH may lack the sbin directories (under su or cron), and chroot is in one of them.
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
 cache=${PGBATON_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/pgbaton}
-# Each checkout has its own runs, so that two of them can have a lab up at the same time.
+# Each checkout has its own directory of runs, so that two checkouts can each run a lab at the same time.
 runs=${PGBATON_RUNS:-$cache/runs}/$(basename -- "$here")-$(printf %s "$here" | cksum | cut -d' ' -f1)
 export PGBATON_RUNS_SEEN_AS=$runs
 
@@ -41,7 +41,7 @@ container_line() {
         "$engine" "$here" "$here" "$here"
 }
 
-# Where the unified hierarchy is mounted; on hybrid hosts below /sys/fs/cgroup/unified.
+# Prints the mount point of the cgroup v2 hierarchy. In the hybrid layout, that is /sys/fs/cgroup/unified.
 cgroup_root() { awk '$3 == "cgroup2" { print $2; exit }' /proc/self/mounts; }
 
 ensure_cgroups() {
@@ -55,7 +55,7 @@ ensure_cgroups() {
         "The lab needs Linux 5.14 or later."
 }
 
-# The process that holds the running lab's network, if a lab is up.
+# Prints the ID of the process that holds the running lab's network namespace. Fails if no lab is running.
 lab_holder() {
     local run pid
     [[ -s $runs/current ]] || return 1

@@ -1,7 +1,7 @@
-# What a release consists of, in target/dist: native executables, packages, images, and their checksums.
+# Builds a release in target/dist: native executables, packages, images, and their checksums.
 # shellcheck shell=bash
 
-# As pom.xml has it: 0.1.0 for a release, 0.1.0-SNAPSHOT before it.
+# Prints the version in pom.xml: 0.1.0 for a release, 0.1.0-SNAPSHOT before it.
 project_version() {
     sed -nE 's,^ *<version>([^<]+)</version>.*,\1,p; T; q' "$here/pom.xml"
 }
@@ -30,7 +30,7 @@ dist() {
     cd -- "$here" || exit
     rm -rf target/dist
     check_versions "${version%-SNAPSHOT}"
-    # Packages and images take whatever executable is newer than the jars: only those of this run may be.
+    # Packages and images use any native executable that is newer than the jars, so remove those of earlier runs.
     rm -f -- */target/pgbaton-*-runner
     native_sources
     [[ -n $jars ]] || native_executables
@@ -39,7 +39,7 @@ dist() {
     gather "$jars"
 }
 
-# The command and the images' tags have the version written into them. Asking the command also builds all.
+# Checks the versions that are hard-coded in the command and the image tags. Running the command also builds the project.
 check_versions() {
     local said
     said=$(./pgbaton --version)
@@ -48,7 +48,7 @@ check_versions() {
         "Change it in lab/scripts/images.sh and in k8s."
 }
 
-# All that comes before GraalVM: what keeps a service from becoming a native executable shows here already, also with --jars.
+# Runs the native build up to the GraalVM step. This reveals problems that prevent a native build, even with --jars.
 native_sources() {
     local service file option
     say "dist: what native executables are made from"
@@ -65,8 +65,8 @@ native_sources() {
     done
 }
 
-# Not in the toolbox, where they might be linked to its glibc's newer symbols, but in the image with GraalVM that Quarkus names, which
-# is RHEL 9's. packages.sh refuses what needs a newer glibc than that.
+# Builds the native executables in the GraalVM image that Quarkus specifies, which is based on RHEL 9. In the toolbox they could be linked
+# to newer glibc symbols, and packages.sh rejects files that need a newer glibc than RHEL 9 has.
 native_executables() {
     local service sources executable
     for service in "${services[@]}"; do
@@ -81,7 +81,7 @@ native_executables() {
     done
 }
 
-# gather JARS: links, for the packages are used where they are, too.
+# gather JARS: collects the release files in target/dist. Uses hard links, because the packages are also used in their original place.
 gather() {
     local out=target/dist.new name service files
     name=$(package_version)-$("$here/pgbaton" toolbox dpkg --print-architecture)

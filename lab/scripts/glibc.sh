@@ -1,8 +1,8 @@
-# Which glibc programs and libraries ask for.
+# Determines which glibc version programs and libraries require.
 # shellcheck shell=bash
 
-# glibc_of FOLDER: "VERSION FILE" for each program and library below it that is for this machine's processor, also for those in
-# archives, from which Java takes them.
+# glibc_of DIRECTORY: prints "VERSION FILE" for each program and library in the directory that is built for this machine's CPU architecture.
+# Includes those inside jar and zip archives, from which Java extracts them.
 glibc_of() {
     local machine
     machine=$(readelf --file-header "$(command -v bash)" | grep Machine:)
@@ -18,14 +18,14 @@ glibc_below() {
     done < <(beginning_with '\x7fELF' "$folder")
     while IFS= read -r -d '' file; do
         unpacked=$(mktemp -d)
-        # Some entries may be damaged or encrypted: the others count.
+        # Some entries may be damaged or encrypted; check the others.
         unzip -qq -o "$file" -x '*.class' -d "$unpacked" 2>/dev/null || :
         glibc_below "$unpacked" "$machine" "$inside${file#"$folder"/}!/"
         rm -rf -- "$unpacked"
     done < <(beginning_with 'PK\x03\x04' "$folder")
 }
 
-# The files with such a beginning, and maybe others; one that has several names once.
+# beginning_with PATTERN DIRECTORY: lists the files that start with the pattern, and possibly others. Lists hard-linked files once.
 beginning_with() {
     find "$2" -type f -printf '%i %p\0' | sort --zero-terminated --unique --key=1,1n | cut --zero-terminated --delimiter=' ' --fields=2- |
         LC_ALL=C xargs --null --no-run-if-empty grep --files-with-matches --null --text --perl-regexp --max-count=1 "^$1"

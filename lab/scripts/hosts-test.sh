@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# hosts-test.sh CHECKOUT [CASE...]: what packages and playbooks do on three booted Debian servers. Without a case it is "site".
-# Each case begins with bare hosts; none is left behind.
+# hosts-test.sh CHECKOUT [CASE...]: tests the packages and playbooks on three booted Debian hosts. The default case is "site".
+# Each case starts with fresh hosts, which are removed afterwards.
 set -euo pipefail
 here=$1
 shift
@@ -17,7 +17,7 @@ fail() {
     exit 1
 }
 
-# Two cores bear no more services than these.
+# Leave out backups and the shared address: a machine with two cores cannot run more services.
 few='{"pgbaton_backups": {}, "pgbaton_shared_address": ""}'
 
 playbook() {
@@ -28,7 +28,7 @@ playbook() {
 
 unchanged() { ! grep -E 'changed=[1-9]' "$log" >&2 || fail "it changed something"; }
 
-# client PORT COMMAND...: with all hosts to choose from.
+# client PORT COMMAND...: runs a PostgreSQL client with a connection string that lists all three hosts.
 client() {
     local port=$1
     shift
@@ -40,7 +40,7 @@ primary() { pgbaton hosts sh "$1" pgbaton status --json | python3 -c 'import jso
 
 sql() { client 6432 psql --no-psqlrc --quiet --tuples-only --no-align --set=ON_ERROR_STOP=1 --command="$1"; }
 
-# Clients that write until they are told to stop; one that sees an error ends with a message.
+# Starts clients that write until end_load stops them. A client that gets an error exits with a message.
 begin_load() {
     echo 'insert into written default values;' >"$hosts/load.sql"
     client "$1" /usr/lib/postgresql/17/bin/pgbench --no-vacuum --client=4 --time=3000 --rate=40 --progress=5 --file="$hosts/load.sql" >"$hosts/load" 2>&1 &
@@ -69,7 +69,7 @@ case_site() {
     old=$(primary db3)
     pgbaton hosts kill "$old"
     for ((tries = 0; tries < 60; tries++)); do
-        # shellcheck disable=SC2310 # until the pools have followed
+        # shellcheck disable=SC2310 # fails until the pools are rerouted
         ! sql 'insert into written default values' 2>/dev/null || break
     done
     (($(sql 'select count(*) from written') >= 2)) || fail "a write is missing"
@@ -149,9 +149,9 @@ take_over() {
     end_load
 }
 
-# Writes numbers one after the other, and keeps those that were acknowledged.
+# Starts a client that inserts consecutive numbers, and records those that were acknowledged.
 write_numbers() {
-    # shellcheck disable=SC2016 # expands there
+    # shellcheck disable=SC2016 # expands in the inner shell
     client 6432 sh -c 'number=0
         while :; do
             number=$((number + 1))
@@ -160,7 +160,7 @@ write_numbers() {
     load=$!
 }
 
-# Until more of them are acknowledged than can have been under way.
+# Waits for 20 more acknowledged writes, which is more than can have been in flight.
 await_writes() {
     local enough tries
     enough=$(($(wc -l <"$hosts/acknowledged") + 20))
@@ -218,7 +218,7 @@ shared=10.77.0.10
 watchdog='{"pgbaton_pgpool": true, "pgbaton_pgpool_watchdog": true, "pgbaton_shared_address": "10.77.0.10/24",
     "pgbaton_kafka_hosts": [], "pgbaton_tls": false}'
 
-# await WHAT COMMAND...: until it succeeds.
+# await WHAT COMMAND...: repeats the command until it succeeds, for up to 180 s.
 await() {
     local what=$1 end=$((SECONDS + 180))
     shift
@@ -237,7 +237,8 @@ holders() {
 
 one_holder() { [[ $(holders) == db? ]]; }
 
-# All three are members, the leader alone has the address, and each pgpool uses all nodes in the roles that they have.
+# Succeeds if all three hosts are watchdog members, only the leader has the shared address, and each pgpool-II uses all nodes in their
+# actual roles.
 watchdog_whole() {
     local name role
     one_holder || return
@@ -254,10 +255,11 @@ watchdog_whole() {
     done
 }
 
-# As write_numbers, through the shared address, until there is a file "enough". Each line has a number and when it was acknowledged.
+# Like write_numbers, but connects through the shared address, and stops when the file "enough" exists. Records each number with the time of
+# its acknowledgment.
 write_through_address() {
     : >"$hosts/acknowledged"
-    # shellcheck disable=SC2016 # expands there
+    # shellcheck disable=SC2016 # expands in the inner shell
     pgbaton hosts run env "PGPASSWORD=$password" bash -c 'for ((number = 1; ; number++)); do
             [[ -d $1 && ! -e $1/enough ]] || exit 0
             psql --no-psqlrc --quiet --command="insert into written (id) values ($number)" "$0" && echo "$number $EPOCHREALTIME"
@@ -269,7 +271,7 @@ write_through_address() {
     await_writes
 }
 
-# Awaits writes, and says what the client has noticed since this was said last.
+# Waits for more writes, and prints the client's longest wait and its failed attempts since the previous call.
 note_writes() {
     local lines
     await_writes
@@ -281,7 +283,7 @@ note_writes() {
     noted=$lines
 }
 
-# With its cable, so that nothing tells the others.
+# Kills a host and restarts it. Its network link goes down first, so that the other hosts see no connections close.
 lose_host() {
     ip -n pgbaton-hosts link set "$1" down
     pgbaton hosts kill "$1"
@@ -301,7 +303,8 @@ refused() {
     [[ $(grep -c "^fatal: .*pgbaton_pgpool_watchdog needs $words" "$log") == 1 ]] || fail "it does not say once that it needs $words"
 }
 
-# Each session through a pgpool logs in to three nodes. With TLS and SCRAM's 4096 rounds two cores do nothing else.
+# Creates a cluster with a watchdog, and reduces the SCRAM iterations. Each session through pgpool-II logs in to three nodes, which with TLS
+# and 4096 iterations would saturate two cores.
 make_watchdog() {
     make_cluster --extra-vars "$watchdog"
     {
@@ -320,7 +323,7 @@ case_watchdog() {
     step "the primary's host $old is lost; $(holders) leads the watchdog"
     lose_host "$old"
     [[ $(primary db1) != "$old" ]] || fail "$old is still the primary"
-    # The leader may be the primary now, and after a failover the next one waits for a person.
+    # The watchdog leader's host may be the primary now, and a second failover requires that the first one is acknowledged.
     pgbaton hosts sh db1 pgbaton release --ack >"$log" 2>&1 || fail "the failover cannot be acknowledged"
     leader=$(holders)
     step "the leading pgpool's host $leader is lost; $(primary db1) is the primary"

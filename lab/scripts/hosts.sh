@@ -1,13 +1,13 @@
-# Debian hosts on this machine, each booted by systemd in namespaces of its own: for what no process alone can show, as
-# packages, units and playbooks. They lie in one network, which this machine does not touch.
+# Runs Debian hosts on this machine, each booted with systemd in its own namespaces, to test what needs a whole system: packages, systemd
+# units and playbooks. The hosts share one network, which is isolated from this machine's.
 # shellcheck shell=bash
 # shellcheck source=lab/scripts/repository.sh
 . "$here/lab/scripts/repository.sh"
 
 hosts_suite=trixie
-# What a freshly installed server has.
+# The packages of a freshly installed server.
 hosts_base=(ca-certificates systemd systemd-sysv dbus openssh-server python3 python3-apt sudo iproute2 iputils-ping procps nftables locales)
-# What playbooks install: the hosts get these from a folder, since they reach nothing else.
+# The packages that the playbooks install. The hosts get them from a local directory, because they have no internet access.
 hosts_packages=(postgresql-17 postgresql-client-17 etcd-server etcd-client pgbouncer pgbackrest keepalived chrony ssl-cert
     patroni python3-etcd pgpool2 iputils-arping socat haproxy repmgr postgresql-17-repmgr)
 hosts_home=$cache/hosts
@@ -31,7 +31,7 @@ hosts() {
     esac
 }
 
-# A container may keep its disk in layers already, which bear no more of them.
+# Succeeds if hosts can be booted here. In a container the disk may already be an overlay, which cannot hold another upper layer.
 hosts_can_boot() {
     local tried=$hosts_home/layers tool
     for tool in ip ssh-keygen dpkg-deb nsenter; do
@@ -47,7 +47,7 @@ hosts_can_boot() {
     fi
 }
 
-# hosts_up NUMBER [ROUNDTRIP]: with a time, as 80ms, each host is a region of its own, so far from the others.
+# hosts_up NUMBER [ROUNDTRIP]: boots the hosts. With a round-trip time such as 80ms, each host is in its own simulated region.
 hosts_up() {
     local count=$1 apart=${2-} i
     [[ $count =~ ^[1-9]$ ]] || die "hosts up $count: a number from 1 to 9 is needed."
@@ -57,7 +57,7 @@ hosts_up() {
     mkdir -p "$hosts_folder"
     echo "$hosts_image" >"$hosts_folder/image"
     hosts_index "$here/target/packages" "$hosts_folder/pgbaton"
-    # Stands for storage that all hosts reach.
+    # Simulates storage that all hosts share.
     install -d -m 1777 "$hosts_folder/shared"
     ssh-keygen -q -t ed25519 -N '' -C pgbaton-hosts -f "$hosts_folder/key"
     ip netns add $hosts_network
@@ -79,7 +79,7 @@ hosts_up() {
     say "their inventory for Ansible: $hosts_folder/inventory.ini; './pgbaton hosts run COMMAND' runs a command beside them"
 }
 
-# What hosts send each other goes by a device whose packets are given back late. This machine is near them all.
+# Routes traffic between the hosts through a TUN device that delays each packet. Traffic from this machine is not delayed.
 hosts_part() {
     local classes=$here/lab/target/classes cgroup tries
     [[ -e $classes ]] || die "the lab is not built, which holds up what hosts say to each other." "Build it: ./pgbaton mvn -q -Dquick package"
@@ -107,7 +107,7 @@ hosts_part() {
 
 hosts_set() { ip netns exec $hosts_network sh -c "echo $3 >/proc/sys/net/ipv4/conf/$1/$2"; }
 
-# One more, in the inventory too.
+# Boots one more host and adds it to the inventory.
 hosts_add() {
     local number
     number=$(($(hosts_names | wc -l) + 1))
@@ -124,7 +124,7 @@ hosts_each() {
     for name in $(hosts_names); do "$1" "$name"; done
 }
 
-# The system that all hosts begin with, and the folder of packages.
+# Creates the root file system that all hosts start from, and their package directory, unless they exist.
 hosts_images() {
     local stamp new
     stamp=$(printf '%s\n' "$hosts_suite" "${hosts_base[@]}" -- "${hosts_packages[@]}" | sha256sum | cut -c1-12)
@@ -140,7 +140,7 @@ hosts_images() {
     use_apt_proxy
     step "$log" "a Debian 13 server for the hosts (once), some two minutes" \
         debootstrap --variant=minbase --include="$(printf '%s,' "${hosts_base[@]}")" "$hosts_suite" "$new/root"
-    # shellcheck disable=SC2016 # expands inside
+    # shellcheck disable=SC2016 # expands in the chroot
     step "$log" "the packages that the hosts may install (once)" \
         chroot "$new/root" sh -ec 'apt-get update && apt-get install -y --no-install-recommends --download-only "$@"' - "${hosts_packages[@]}"
     rm -f "$new/root"/etc/machine-id "$new/root"/etc/ssh/ssh_host_* "$new/root"/etc/apt/sources.list "$new/root"/etc/apt/sources.list.d/*
@@ -150,7 +150,7 @@ hosts_images() {
     mv "$new" "$hosts_image"
 }
 
-# Makes a repository of the packages of another folder.
+# hosts_index FROM TO: copies the deb packages in FROM to TO, and makes TO an apt repository.
 hosts_index() {
     local from=$1 to=$2
     compgen -G "$from/*.deb" >/dev/null || die "no packages are in $from." "Make them: ./pgbaton packages"
@@ -159,14 +159,14 @@ hosts_index() {
     index_packages "$to"
 }
 
-# The same packages once more, with a higher version: something to upgrade to.
+# Rebuilds the packages with a higher version number, so that there is something to upgrade to.
 hosts_newer() {
     local deb name tree=$hosts_folder/newer
     mkdir "$tree"
     for deb in "$hosts_folder"/pgbaton/pgbaton*.deb "$(<"$hosts_folder/image")"/packages/postgresql-17_*.deb; do
         name=$(dpkg-deb --field "$deb" Package)
         dpkg-deb --raw-extract "$deb" "$tree/$name"
-        # Packages of pgbaton ask for each other's version.
+        # pgbaton's packages depend on each other's exact version.
         sed -i -E 's/^(Version: .*)/\1+newer/; s/^(Depends: .*pgbaton \(= [^)]+)\)/\1+newer)/' "$tree/$name/DEBIAN/control"
         dpkg-deb -Zzstd -z1 --build "$tree/$name" "$tree/$name.deb" >/dev/null
     done
@@ -181,7 +181,7 @@ hosts_inventory() {
         echo "$name ansible_host=$(<"$hosts_folder/$name/address")$([[ ! -e $hosts_folder/apart ]] || echo " region=$name")"
     done
     echo '[pgbaton:vars]'
-    # An address can be in one region only.
+    # A shared address cannot move between regions.
     if [[ -e $hosts_folder/apart ]]; then
         echo "etcd_heartbeat=$(($(<"$hosts_folder/apart") * 5 / 4))"
     else
@@ -197,7 +197,7 @@ hosts_ssh() {
         '  UserKnownHostsFile /dev/null' '  LogLevel ERROR' '  ControlMaster auto' '  ControlPersist 60s' "  ControlPath $hosts_folder/%h"
 }
 
-# Beside the hosts, in the toolbox.
+# Runs a command in the toolbox, on the hosts' network, with Ansible configured for them.
 hosts_run() {
     ensure_test_packages
     network=hosts
@@ -205,7 +205,7 @@ hosts_run() {
         "ANSIBLE_COLLECTIONS_PATH=$hosts_folder/collections" ANSIBLE_RETRY_FILES_ENABLED=no ANSIBLE_PIPELINING=yes "$@"
 }
 
-# On a host, as root.
+# host_sh HOST COMMAND...: runs a command on a host as root.
 host_sh() {
     local name=$1 first
     shift
@@ -224,7 +224,7 @@ host_make() {
     mkdir -p "$home/upper/root/.ssh" "$home/upper/srv"/{packages,pgbaton,shared} "$home/upper/etc"/{ssh,systemd/system}
     ssh-keygen -A -f "$home/upper" >/dev/null
     echo "$name" >"$home/upper/etc/hostname"
-    # The kernel is this machine's.
+    # The host uses this machine's kernel, and must not load modules.
     ln -s /dev/null "$home/upper/etc/systemd/system/systemd-modules-load.service"
     install -m 600 "$hosts_folder/key.pub" "$home/upper/root/.ssh/authorized_keys"
     chmod 700 "$home/upper/root/.ssh"
@@ -239,18 +239,18 @@ host_make() {
     ip -n "pgbaton-$name" address add "$2/24" dev eth0
     ip -n "pgbaton-$name" link set eth0 up
     ip -n "pgbaton-$name" link set lo up
-    # Another host may have had that address.
+    # Clear the ARP cache, because another host may have had this address.
     ip -n $hosts_network neighbour flush dev hosts
 }
 
-# It asks for its neighbours as ever; the network between them answers, and takes what is for them.
+# Connects a host through the delaying device. Proxy ARP answers for the other hosts, so that its packets to them are routed there.
 host_part() {
     hosts_set "$1" rp_filter 0
     hosts_set "$1" proxy_arp 1
     ip netns exec $hosts_network sh -c "echo 0 >/proc/sys/net/ipv4/neigh/$1/proxy_delay"
     ip -n $hosts_network link set "$1" up
     ip -n $hosts_network route add "$2/32" dev "$1"
-    # One of that name may have been there.
+    # An earlier host with the same name may have left this rule.
     ip -n $hosts_network rule delete iif "$1" lookup 100 2>/dev/null || :
     ip -n $hosts_network rule add iif "$1" lookup 100
 }
@@ -261,7 +261,7 @@ host_start() {
     local name=$1 cgroup
     cgroup=$(host_cgroup "$name")
     ! grep -q 'populated 1' "$cgroup/cgroup.events" 2>/dev/null || return 0
-    # A cgroup that was killed may kill what is started in it next.
+    # Recreate the cgroup: one that was killed may also kill the next process started in it.
     find "$cgroup" -depth -type d -delete 2>/dev/null || :
     mkdir -p "$cgroup"
     (
@@ -272,14 +272,14 @@ host_start() {
     )
 }
 
-# As a power failure does it.
+# Kills all processes of a host at once, like a power failure.
 host_kill() {
     echo 1 >"$(host_cgroup "$1")/cgroup.kill"
-    # Its network outlives it, and would go on answering for a shared address.
+    # The host's network namespace survives, and would keep answering for a shared address.
     ip -n "pgbaton-$1" -4 address flush dev eth0 secondary
 }
 
-# Another in its place, of the same name and address, as it comes from its installation.
+# Replaces a host with a freshly installed one that has the same name and address.
 host_renew() {
     local home=$hosts_folder/$1 address
     address=$(<"$home/address")
@@ -290,7 +290,7 @@ host_renew() {
     hosts_await
 }
 
-# Leaves its data.
+# Kills a host and removes its cgroup and network, but keeps its files.
 host_end() {
     local cgroup
     cgroup=$(host_cgroup "$1")
@@ -310,7 +310,7 @@ hosts_await() {
     local name tries
     for name in $(hosts_names); do
         for ((tries = 0; tries < 300; tries++)); do
-            # shellcheck disable=SC2310 # it may well not be up yet
+            # shellcheck disable=SC2310 # fails until the host has booted
             ! (host_sh "$name" systemctl --quiet is-active ssh) 2>/dev/null || continue 2
             sleep 0.2
         done

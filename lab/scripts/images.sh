@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# images.sh CHECKOUT: packs the toolbox's packages and what was built into images, in one archive that `docker load`,
-# `ctr images import` and `skopeo copy` take. Runs in the toolbox; needs no network, registry or container engine.
+# images.sh CHECKOUT: builds container images from the toolbox's packages and the build output, as one archive for `docker load`, `ctr
+# images import` or `skopeo copy`. Runs in the toolbox; needs no network, registry or container engine.
 set -euo pipefail
 cd -- "$1"
 # shellcheck source=lab/scripts/built.sh
@@ -9,12 +9,12 @@ cd -- "$1"
 version=0.1.0
 out=target/images
 work=$out/work
-# The same content is the same layer, whenever it is made.
+# Make layers reproducible: the same content always gives the same bytes.
 tar=(tar --sort=name --mtime=@0 --numeric-owner)
 
 say() { printf 'pgbaton: images: %s\n' "$*" >&2; }
 
-# The files of some packages, without what only people read.
+# Lists the files of the given packages, without documentation and translations.
 files_of() {
     dpkg --listfiles "$@" | sort -u | while IFS= read -r file; do
         case $file in
@@ -24,7 +24,7 @@ files_of() {
     done
 }
 
-# The libraries that these files load: the name that they are asked for by, and the file that it leads to.
+# Lists the shared libraries that the files on standard input load: both the requested path and the file that it resolves to.
 libraries_of() {
     { grep -E '/s?bin/|\.so(\.|$)' | xargs --no-run-if-empty ldd 2>/dev/null || :; } |
         sed -nE 's,.*(=>|^)\s+(/[^ ]+) \(0x.*,\2,p' | sort -u | while IFS= read -r library; do
@@ -32,7 +32,7 @@ libraries_of() {
     done
 }
 
-# layer NAME: closes a layer, and says where it is.
+# layer NAME: moves a finished layer into the archive under its checksum, and records the checksum.
 layer() {
     local sum
     sum=$(sha256sum <"$work/$1.tar")
@@ -42,8 +42,8 @@ layer() {
     printf '%s\n' "$sum" >"$work/$1.sum"
 }
 
-# packages NAME [--below NAME]... PACKAGE...: a layer of packages, without what those below it have; the tree
-# $work/NAME is put over them.
+# packages NAME [--below NAME]... PACKAGE...: creates a layer from packages, omitting the files that the lower layers already have. The
+# directory $work/NAME is added on top.
 packages() {
     local name=$1 list=$work/$1.list
     shift
@@ -63,7 +63,7 @@ packages() {
     tree "$name" --append
 }
 
-# tree NAME --create|--append: what was laid out in $work/NAME.
+# tree NAME --create|--append: packs the directory $work/NAME as a new layer, or appends it to one, and finishes the layer.
 tree() {
     mkdir -p "$work/$1"
     "${tar[@]}" "$2" --file="$work/$1.tar" --directory="$work/$1" .
@@ -82,13 +82,13 @@ image() {
     config=$(
         printf '{"architecture":"%s","os":"linux","created":"1970-01-01T00:00:00Z","config":{"User":"999:999",' "$architecture"
         printf '"Env":["PATH=/usr/local/bin:/usr/lib/postgresql/17/bin:/usr/sbin:/usr/bin","LANG=C.UTF-8"],'
-        # PostgreSQL's fast shutdown; the others take it, too.
+        # SIGINT requests PostgreSQL's fast shutdown; the other programs also stop on it.
         printf '"Entrypoint":["/usr/bin/tini","--","%s"],"StopSignal":"SIGINT"},' "$entrypoint"
         printf '"rootfs":{"type":"layers","diff_ids":[%s]}}' "${ids#,}"
     )
     sum=$(printf %s "$config" | sha256sum)
     printf %s "$config" >"$work/archive/${sum%% *}.json"
-    # A tag that only this content has, so that another one rolls out; and the version's, for what people run by hand.
+    # Two tags: one unique to the content, so that a changed image is rolled out, and the plain version for manual use.
     tag=$version-${sum:0:12}
     manifest+=",{\"Config\":\"${sum%% *}.json\",\"RepoTags\":[\"docker.io/pgbaton/$name:$tag\",\"docker.io/pgbaton/$name:$version\"]"
     manifest+=",\"Layers\":[${paths#,}]}"
@@ -117,7 +117,7 @@ packages postgres --below base postgresql-17 postgresql-client-17 pgbackrest
 packages pgbouncer --below base pgbouncer
 packages etcd --below base etcd-server etcd-client
 install -D -m 644 -t "$work/patroni/opt/pgbaton" cluster/src/main/resources/io/pgbaton/cluster/grants-patroni.sql
-# Nobody may write them in the pod, and without them each start of PostgreSQL by Patroni takes seconds.
+# Precompile Python's bytecode. The pod cannot write it, and without it each start of PostgreSQL by Patroni takes seconds.
 PYTHONPYCACHEPREFIX=$PWD/$work/patroni/var/cache/python python3 -m compileall -q --invalidation-mode unchecked-hash \
     -x '/(idlelib|test|lib2to3|ensurepip|pydoc_data)/' /usr/lib/python3.13 \
     /usr/lib/python3/dist-packages/{click,dateutil,dns,etcd,patroni,prettytable,psutil,psycopg2,urllib3,wcwidth,yaml}
@@ -125,7 +125,7 @@ packages patroni --below base --below postgres patroni {python3.13,libpython3.13
     python3-{minimal,click,dateutil,dnspython,etcd,prettytable,psutil,psycopg2,urllib3,wcwidth,yaml,ydiff}
 packages pgpool --below base pgpool2
 
-# In layers of their own: etcd and PgBouncer need not start anew when a service has changed.
+# Use separate layers, so that a change to a service does not change the etcd and PgBouncer images and restart their pods.
 install -m 755 k8s/images/* "$work/scripts/usr/local/bin/"
 tree scripts --create
 cp -r cli/target/pgbaton-cli-*.jar cli/target/lib "$work/command/opt/pgbaton/cli/"

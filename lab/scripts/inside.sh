@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # inside.sh TOOLBOX CHECKOUT RUNS DATA COMMAND...
-# Runs COMMAND in the toolbox. Started in mount and IPC namespaces of its own: every mount made here, and
-# the shared memory that killed servers leave, end with the last process in them.
+# Runs COMMAND in the toolbox. Must be started in new mount and IPC namespaces, so that the mounts made here, and any shared memory left by
+# killed servers, disappear with the last process.
 set -euo pipefail
 toolbox=$1 checkout=$2 runs=$3 data=$4
 shift 4
@@ -11,8 +11,8 @@ bind() {
     mount --rbind "$1" "$2"
 }
 
-# merge DIRECTORY: fills it with links to the toolbox's entries, and to the machine's in their place. The toolbox
-# keeps what its programs need in order to run.
+# merge DIRECTORY: fills the directory with links to the toolbox's entries, overridden by this machine's entries. The entries that the
+# toolbox's programs need in order to run are not overridden.
 merge() {
     local side entry entries
     [[ ! -L $toolbox$1 ]] || rm -- "$toolbox$1"
@@ -46,7 +46,7 @@ show_machine_files() {
 }
 
 if [[ $toolbox != / ]]; then
-    # What is the system's comes from the toolbox, what is the user's from the machine, in its place.
+    # System directories come from the toolbox. All others are mounted from this machine, at the same paths.
     for folder in /*; do
         [[ -d $folder && ! -L $folder ]] || continue
         case $folder in
@@ -68,7 +68,7 @@ fi
 prefix=${toolbox%/}
 bind "$runs" "$prefix/var/lib/pgbaton"
 bind "$data" "$prefix/var/cache/pgbaton"
-# The lab's nodes run the command as postgres, who may not enter a checkout below /root.
+# The lab's nodes run the command as the user postgres, who cannot access a checkout below /root.
 [[ ! -d $checkout/cli ]] || bind "$checkout/cli" "$prefix/var/lib/pgbaton-command"
 
 environment=(
@@ -76,7 +76,7 @@ environment=(
     PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
     LANG=C.UTF-8 "TERM=${TERM:-dumb}"
 )
-# The command logs in as psql does. The lab's servers must not see how.
+# The pgbaton command reads libpq's environment variables, as psql does. The lab's servers must not inherit them.
 libpq=
 [[ " $* " != *' io.pgbaton.cli.Main '* ]] || libpq="${!PG*} SSL_CERT_FILE"
 for name in $libpq ${!PGBATON_*} ${!MVNW_*} ${!MAVEN_*} ${!PIP_*} ${!KAFKA_BOOTSTRAP*} CI http_proxy https_proxy no_proxy HTTP_PROXY HTTPS_PROXY NO_PROXY; do
@@ -84,7 +84,7 @@ for name in $libpq ${!PGBATON_*} ${!MVNW_*} ${!MAVEN_*} ${!PIP_*} ${!KAFKA_BOOTS
 done
 [[ $toolbox != / ]] || environment+=("PATH=$PATH" ${JAVA_HOME+"JAVA_HOME=$JAVA_HOME"})
 
-# A fresh network starts with its loopback down.
+# The loopback interface of a new network namespace is down.
 if [[ ${PGBATON_NETWORK-} == own ]]; then chroot "$toolbox" /usr/sbin/ip link set lo up; fi
-# shellcheck disable=SC2016 # expands inside
+# shellcheck disable=SC2016 # expands in the toolbox
 exec chroot "$toolbox" /usr/bin/env -i "${environment[@]}" /bin/bash -c 'cd "$1" && shift && exec "$@"' - "$PWD" "$@"

@@ -23,7 +23,7 @@ start_cluster() {
     trap 'exit 130' INT TERM HUP
     say "importing the images"
     "$kube" load "$here/target/images/pgbaton-images.tar"
-    # The tests run in the toolbox, which has the checkout but not this machine's /var. They leave it to control the hosts.
+    # The tests run in the toolbox, which can see the checkout but not this machine's /var. They use nsenter to control the hosts.
     install -D -m 600 "$kubeconfig" "$work/kubeconfig"
     install "$cache/kubernetes/programs/bin/kubectl" "$work/kubectl"
     PGBATON_TEST_KUBE=$(printf '%s\n' nsenter "--mount=/proc/$$/ns/mnt" env "PGBATON_CACHE=$(realpath "$cache")" "$kube")
@@ -31,7 +31,7 @@ start_cluster() {
     export PGBATON_TEST_IMAGE=pgbaton/etcd:0.1.0
 }
 
-# Only the reports of this run count.
+# Overrides test-report.sh's function, to count only the reports of this run.
 reports() { find "$here"/{lab,failover-coordinator}/target -path '*-reports/TEST-*.xml' -newer "$work/kubeconfig" "$@"; }
 
 run_tests() {

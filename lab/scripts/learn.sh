@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# learn.sh COMMAND SERVICES SERVICE...: starts the command and each service once, as their packages have them, and adds to these
-# what the JVM learned (JEP 514): every later start takes half the processor time. That is good only for the same jars at the
-# same paths. Started in network and mount namespaces of its own.
+# learn.sh COMMAND SERVICES SERVICE...: starts the packaged command and each packaged service once, and adds the recorded AOT caches (JEP
+# 514) to the packages. A cache halves the CPU time of later starts, but is valid only for the same jars at the same paths.
+# Must be started in new network and mount namespaces.
 set -euo pipefail
 command=$1 services=$2
 shift 2
@@ -15,11 +15,11 @@ mount -t overlay overlay -o "ro,lowerdir=$services/usr/lib/pgbaton:$command/usr/
 
 say() { printf 'pgbaton: packages: %s\n' "$*" >&2; }
 
-# It ends in good order, and writes down what it learned then.
+# Starts a service and shuts it down cleanly, which makes its JVM write the AOT cache.
 service() {
     local name=$1 log=$learned/$1.log own=() pid
     [[ $name != health-monitor ]] || own=(-Dpgbaton.vantage=a)
-    # Whoever reads it may be faster than the shell that makes it.
+    # Create the log first: tail may otherwise run before the background shell has created it.
     : >"$log"
     PGBATON_JAVA_OPTIONS="-XX:AOTCacheOutput=$learned/$name.aot" "$home/service" "$name" \
         -Dpgbaton.etcd.endpoints=http://127.0.0.1:2379 -Dquarkus.http.host=127.0.0.1 "${own[@]+"${own[@]}"}" >"$log" 2>&1 &
@@ -34,7 +34,7 @@ service() {
 }
 
 for name in "$@"; do
-    # A native executable has no JVM that could learn.
+    # A native executable has no JVM, and needs no AOT cache.
     [[ -e $home/services/$name/quarkus-run.jar ]] || continue
     say "one start of $name, to make all others faster"
     service "$name"
@@ -42,7 +42,7 @@ done
 
 say "one start of the command"
 mkdir "$learned/data"
-# etcd does not answer here, so that it waits until it is stopped.
+# etcd is unreachable here, so the command waits until the timeout stops it.
 PGBATON_JAVA_OPTIONS="-XX:AOTCacheOutput=$learned/command.aot" PGBATON_ETCD=127.0.0.1:2379 \
     timeout 15 "$command/usr/bin/pgbaton" --cluster=main node prepare --node=a --data="$learned/data" 2>/dev/null || [[ $? == 124 ]]
 mv "$learned/command.aot" "$command/usr/lib/pgbaton/cli/pgbaton.aot"

@@ -1,13 +1,15 @@
-# The long tests, tagged long-SUBJECT: "test all" runs all of them, "test" those whose sources have changed since they last passed.
+# Selects the long tests, which are tagged long-SUBJECT. "test all" runs all of them; "test" runs those whose sources have changed since
+# they last passed.
 # shellcheck shell=bash
 
-# A line each: the subject, the hash of its sources when its tests last passed, and the pattern of the sources' paths.
+# Each line has a subject, the hash of its sources when its tests last passed, and a pattern for the paths of those sources.
 long_tests=$here/lab/long-tests.txt
 
-# The sources as they were when this run began, by subject: what is changed meanwhile was not tested.
+# The hash of each subject's sources at the start of this run. Changes made during the run were not tested.
 declare -A long_sources=()
 
-# hash_of_sources PATTERN: their contents', wherever they lie: a move is no change. Fails where there are none.
+# hash_of_sources PATTERN: prints a hash of the matching files' contents. Ignores paths, package and import lines, so that moving a file is
+# not a change. Fails if no file matches.
 hash_of_sources() {
     local file files
     cd -- "$here" && files=$(find -- */src -type f | grep -E "$1") || return 1
@@ -16,7 +18,7 @@ hash_of_sources() {
     done <<<"$files" | LC_ALL=C sort | sha256sum | cut -c1-16
 }
 
-# choose_long_tests [all]: sets $long_chosen and $long_left to the subjects whose tests run and do not.
+# choose_long_tests [all]: sets $long_chosen to the subjects whose tests will run, and $long_left to the others.
 choose_long_tests() {
     local subject passed pattern now
     long_chosen=() long_left=()
@@ -29,7 +31,7 @@ choose_long_tests() {
     done <"$long_tests"
 }
 
-# Whether one of a subject's tests was skipped, since this machine lacks what it needs.
+# Succeeds if any of a subject's tests was skipped because this machine lacks a prerequisite.
 long_skipped() {
     local test
     while read -r test; do
@@ -38,7 +40,7 @@ long_skipped() {
     return 1
 }
 
-# note_passed SUBJECT...: writes down that their tests have passed with the sources that this run began with.
+# note_passed SUBJECT...: records that the subjects' tests passed with the sources as they were at the start of this run.
 note_passed() {
     local line subject pattern chosen=" $* " noted=()
     while read -r line; do

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# packages.sh CHECKOUT VERSION TIME RUNTIME: packs what was built as deb, rpm and tar, with that Java runtime. Runs in the
-# toolbox, and needs no network.
+# packages.sh CHECKOUT VERSION TIME RUNTIME: packages the build output and the given Java runtime as deb, rpm and tar. Runs in the toolbox,
+# and needs no network.
 set -euo pipefail
 cd -- "$1"
 # shellcheck source=lab/scripts/built.sh
@@ -16,14 +16,14 @@ runtime=$4
 out=target/packages
 work=$PWD/$out/work
 architecture=$(dpkg --print-architecture)
-# The newest that RHEL 9 has; Debian 12 has 2.36, Ubuntu 22.04 2.35.
+# The glibc version of RHEL 9. Debian 12 has 2.36, and Ubuntu 22.04 has 2.35.
 newest_glibc=2.34
 about="High availability for PostgreSQL"
 
 say() { printf 'pgbaton: packages: %s\n' "$*" >&2; }
 
-# needs PACKAGE: the glibc that its files ask for. A package that asks for more than most systems have says so itself, but only
-# where its user chose the JDK; all else is pgbaton's to mend.
+# needs PACKAGE: prints the glibc version that the package's files require. A version above $newest_glibc is an error, unless only the
+# runtime from the user's PGBATON_JDK needs it; the package then declares that dependency.
 needs() {
     local needed newer
     needed=$(glibc_of "$work/$1" | sort --version-sort)
@@ -69,7 +69,7 @@ kafka_tree() {
     cp -r lab/broker/target/lib "$work/pgbaton-kafka/usr/lib/pgbaton/kafka"
 }
 
-# The lines of a script of packages/scripts that is run at the given moment, if there is one.
+# Prints the named maintainer script from packages/scripts, or a no-op if there is none.
 script() {
     if [[ -e packages/scripts/$1 ]]; then cat "packages/scripts/$1"; else echo :; fi
 }
@@ -87,7 +87,7 @@ deb() {
     {
         echo '#!/bin/sh'
         script "$package.user"
-        # An upgrade says which version was there before.
+        # On an upgrade, dpkg passes the previous version as $2.
         printf 'if [ "$1" = configure ] && [ -n "$2" ]; then\n'
         script "$package.restart"
         echo 'fi'
@@ -139,7 +139,7 @@ SPEC
         --define 'use_source_date_epoch_as_buildtime 1' --define 'clamp_mtime_to_source_date_epoch 1' "$spec" >&2
 }
 
-# The command alone, for who installs nothing. Without what the JVM learns, which is larger than it is worth there.
+# Packs the command alone, for use without installation. Leaves out the AOT cache, which is not worth its size here.
 command_archive() {
     local to=$work/pgbaton-command from=$work/pgbaton/usr
     mkdir "$to"
@@ -147,7 +147,7 @@ command_archive() {
     archive "pgbaton-command-$version-$architecture" pgbaton-command
 }
 
-# archive NAME ARGUMENT...: the same bytes for the same files.
+# archive NAME ARGUMENT...: creates a reproducible tar archive.
 archive() {
     tar --sort=name --mtime="@$SOURCE_DATE_EPOCH" --numeric-owner --owner=0 --group=0 -C "$work" -czf "$out/$1.tar.gz" "${@:2}"
 }
@@ -164,7 +164,7 @@ glibc=$(needs pgbaton)
 glibc_services=$(needs pgbaton-services)
 glibc_kafka=$(needs pgbaton-kafka)
 command_archive
-# A JVM asks whether jars are as old as those that it has learned from.
+# Set the final modification times now: the JVM uses an AOT cache only if the jars' times are the same as when it was recorded.
 find "$work" -exec touch --no-dereference --date="@$SOURCE_DATE_EPOCH" {} +
 unshare --net --mount --propagation unchanged bash lab/scripts/learn.sh "$work/pgbaton" "$work/pgbaton-services" "${services[@]}"
 about_services="$about: the services that observe, decide and lead the pools"

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# pipelines-test.sh CHECKOUT: lints the pipelines, and runs what they call that needs no cluster; PipelineIT runs the rest. Runs in the
-# toolbox, after "./pgbaton dist --jars". Ends with "N passed, M failed, K skipped" on standard output.
+# pipelines-test.sh CHECKOUT: lints the CI/CD pipelines, and tests those of their scripts that need no cluster; PipelineIT tests the rest.
+# Runs in the toolbox, after "./pgbaton dist --jars". Prints "N passed, M failed, K skipped" to standard output at the end.
 set -uo pipefail
 here=$1
 work=$(mktemp -d /tmp/pgbaton-pipelines.XXXXXX)
 trap 'rm -rf --one-file-system -- "$work"' EXIT
 PATH=$PATH:/usr/lib/actionlint/bin:/usr/lib/check-jsonschema/bin
-# A test's exit status where this machine lacks a tool.
+# The exit status of a test that is skipped because this machine lacks a tool.
 lacking=77
 
 needs() {
@@ -14,21 +14,21 @@ needs() {
     for tool in "$@"; do command -v "$tool" >/dev/null || { echo "no $tool" && exit $lacking; }; done
 }
 
-# says TEXT COMMAND...: it succeeds, and says that.
+# says TEXT COMMAND...: asserts that the command succeeds and prints TEXT.
 says() {
     local text=$1 said
     shift
     said=$("$@" 2>&1) && [[ $said == *"$text"* ]] || { printf '%s\nshould succeed and say: %s\n%s\n' "$*" "$text" "$said" && exit 1; }
 }
 
-# refuses TEXT COMMAND...: it fails, and says that.
+# refuses TEXT COMMAND...: asserts that the command fails and prints TEXT.
 refuses() {
     local text=$1 said
     shift
     ! said=$("$@" 2>&1) && [[ $said == *"$text"* ]] || { printf '%s\nshould fail and say: %s\n%s\n' "$*" "$text" "$said" && exit 1; }
 }
 
-# The archive of the command that was just made, as a user names it.
+# Sets COMMAND_URL and COMMAND_SHA256 to the command archive that was just built, as a user would.
 name_command() {
     local archive=("$here"/target/dist/pgbaton-command-*.tar.gz)
     COMMAND_URL=file://${archive[0]}
@@ -36,7 +36,7 @@ name_command() {
     export COMMAND_URL COMMAND_SHA256
 }
 
-# A user's repository, with the command fetched.
+# Creates a user's repository in the current directory, and downloads the command into it.
 repository() {
     needs curl kustomize
     cp -r "$here/pipelines" "$here/k8s" .
@@ -151,7 +151,7 @@ should_hand_a_secret_to_the_command_as_a_file_and_remove_it() {
     POSTGRES=3 PGBOUNCER=1 DATABASE=orders k8s/images/pgbaton-cluster-file k8s/base/cluster.yaml >cluster.yaml
     printf 'CLUSTER_FILE=cluster.yaml\nPGBATON_ETCD=https://127.0.0.1:2379\nPATIENCE=1s\n' >pipelines/staging.env
     mkdir temporary
-    # When, then: the command has read it
+    # When, then: the error shows that the command read the temporary file
     refuses "$PWD/temporary/" unshare --net env "TMPDIR=$PWD/temporary" PGBATON_ETCD_TLS_AUTHORITY_TEXT='no certificate' pipelines/wait staging
     rmdir temporary
 }
@@ -162,7 +162,7 @@ should_take_nothing_for_an_approval_but_one_of_this_environment() {
     # Given
     local review='[{"state":"%s","comment":"","environments":[{"name":"%s"}],"user":{"login":"ann"}}]' answer
     # When, then
-    # shellcheck disable=SC2059 # it is a format
+    # shellcheck disable=SC2059 # the variable is a printf format
     for answer in '' '[]' '{"message":"Not Found"}' '<html>' "$(printf "$review" rejected production)" "$(printf "$review" approved staging)"; do
         refuses 'no approval of' "$here/pipelines/approved" production <<<"$answer"
     done

@@ -1,4 +1,4 @@
-# Makes a folder of packages one that apt takes for a repository.
+# Makes a directory of deb packages usable as an apt repository.
 # shellcheck shell=bash
 
 index_packages() {

@@ -1,10 +1,10 @@
-# The Java runtime that the packages take along, so that hosts need no Java.
+# Provides the Java runtime that is bundled in the packages, so that hosts need no Java installation.
 # shellcheck shell=bash
 
-# What pgbaton's classes and its libraries ask for; of the desktop they need Java's beans.
+# The modules that pgbaton and its libraries require. From java.desktop (part of java.se), they need only JavaBeans.
 runtime_modules=java.se,jdk.unsupported,jdk.management,jdk.net,jdk.jfr,jdk.zipfs,jdk.httpserver,jdk.security.auth
 
-# Sets $runtime to a folder with it, in the checkout, where the toolbox sees it too.
+# Sets $runtime to a directory with the Java runtime. The directory is in the checkout, so that the toolbox can see it.
 ensure_runtime() {
     runtime=$here/target/runtime
     rm -rf -- "$runtime"
@@ -12,7 +12,7 @@ ensure_runtime() {
     if [[ -n ${PGBATON_JDK-} ]]; then link_runtime "$PGBATON_JDK"; else fetch_runtime; fi
 }
 
-# From a JDK of this machine's. It runs out here, where its libraries are: the toolbox has a /usr of its own.
+# Builds the runtime from a JDK on this machine. Runs outside the toolbox, whose /usr does not have that JDK's libraries.
 link_runtime() {
     local jdk=$1 version said
     [[ -d $jdk ]] || die "PGBATON_JDK=$jdk: there is no such folder." "Name that of a JDK 25 or later, or unset PGBATON_JDK."
@@ -23,14 +23,14 @@ link_runtime() {
     said=$("$jdk/bin/jlink" --add-modules "$runtime_modules" --output "$runtime" \
         --no-header-files --no-man-pages --compress zip-6 --strip-java-debug-attributes 2>&1) ||
         die "PGBATON_JDK=$jdk: jlink could not make a runtime of it." "$said"
-    # Debian packs its modules with all symbols, 0.7 GB of them.
+    # Debian's modules include all debug symbols, 0.7 GB of them.
     find "$runtime" -name '*.debuginfo' -delete
-    # Some JDKs leave the authorities that are trusted to the system.
+    # Some JDKs use the system's trusted CA certificates instead of their own.
     [[ -s $runtime/lib/security/cacerts ]] || install -m 644 "$(readlink -f "$jdk/lib/security/cacerts")" "$runtime/lib/security/cacerts" ||
         die "PGBATON_JDK=$jdk: it knows no certificate authorities (lib/security/cacerts)." "On Debian install ca-certificates-java."
 }
 
-# The one of packages/runtime.txt, which also older systems can run. The cache keeps it.
+# Downloads and caches the runtime specified in packages/runtime.txt, which also runs on older systems.
 fetch_runtime() {
     local kept log=$cache/data/runtime.log
     kept=$cache/data/runtime-$(sha256sum <"$here/packages/runtime.txt" | cut -c1-12)

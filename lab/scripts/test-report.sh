@@ -1,4 +1,4 @@
-# What the tests of a run came to, by their reports: a module which never ran counts for nothing.
+# Summarizes a test run from its JUnit reports. A module whose tests never ran is not counted.
 # shellcheck shell=bash
 
 reports() { find "$here" -path '*/target/*-reports/TEST-*.xml' "$@" 2>/dev/null; }
@@ -32,7 +32,7 @@ tell_failed() {
         /<\/(failure|error)>/ { left = 0 }' {} + >&2
 }
 
-# The classes of tests on real servers that a run was to have, and did not come to.
+# Lists the integration test classes that were selected for this run but have no report.
 tell_unrun() {
     local file class
     say "left:"
@@ -44,8 +44,8 @@ tell_unrun() {
     done < <(find "$here/lab/src/test" -name '*IT.java' | sort)
 }
 
-# Prints what modules and classes cost in processor seconds beside their budgets, and how long they took; 1 if a module took more
-# than twice its own. Machines differ, but not by that much.
+# Prints the CPU seconds, the budget and the elapsed time of each module and class. Fails if a module used more than twice its budget:
+# machines differ, but not by that much.
 tell_costs() {
     local costs=$here/target/test-costs.txt
     (cd -- "$here" && grep -s '' -- */target/test-costs.txt target/checks/*/target/test-costs.txt) |

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# test.sh CHECKOUT BEGUN [all]: all checks, the tests, and a count of what was seen. What the labs run is built. BEGUN is when the
-# whole run began, in seconds since 1970.
+# test.sh CHECKOUT BEGUN [all]: runs all checks and tests, and prints the totals. The project must already be built. BEGUN is the start time
+# of the whole run, in seconds since 1970.
 set -uo pipefail
 here=$1 begun=$2 which=${3-}
 # shellcheck source=common.sh
@@ -14,7 +14,7 @@ here=$1 begun=$2 which=${3-}
 # shellcheck source=test-report.sh
 . "$here/lab/scripts/test-report.sh"
 [[ -z $which || $which == all ]] || die "test $which: there are 'test', 'test kubernetes' and 'test all'." "For some tests only: ./pgbaton mvn -pl MODULE -am verify"
-# What takes longer would not land.
+# The time limit for the whole run.
 minutes=${PGBATON_TEST_MINUTES:-75}
 [[ $minutes =~ ^[1-9][0-9]{0,4}$ ]] || die "PGBATON_TEST_MINUTES=$minutes: this must be a number of minutes, such as 75."
 ensure_toolbox
@@ -23,7 +23,7 @@ ensure_s3_server
 ensure_postgres_14
 ensure_postgres_18
 ensure_pipeline_tools
-# Now, for nothing may be installed beneath the labs. Where it cannot be, the packages say so.
+# Install these now, because nothing may be installed while labs are running. If this fails, packaging reports it later.
 (ensure_pack_packages) || :
 
 reports -delete
@@ -36,21 +36,21 @@ if ((${#long_left[@]})); then
 fi
 if [[ " ${long_chosen[*]-} " == *' recovery '* ]]; then of_model+=(-Dmodel.explore=120 -Dmodel.seconds=60); fi
 
-# The seconds that are left; "test all" has as many as it needs, which is 0 to timeout(1).
+# Prints the remaining seconds. "test all" has no time limit, which is 0 for timeout(1).
 time_left() {
     local left=$((begun + minutes * 60 - EPOCHSECONDS))
     if [[ $which == all ]]; then echo 0; else echo $((left > 0 ? left : 1)); fi
 }
 
-# in_time WHAT COMMAND...: ends the command with all its children when the time is up, and says so; also at a Ctrl-C.
+# in_time WHAT COMMAND...: runs the command, and terminates it and its children on Ctrl-C or when the time is up. Reports a timeout.
 in_time() {
     local what=$1 status=0
     shift
     timeout --kill-after=60 "$(time_left)" "$@" &
-    # shellcheck disable=SC2064 # the process is known now
+    # shellcheck disable=SC2064 # $! must expand now
     trap "kill $! 2>/dev/null" INT TERM
     wait $! || status=$?
-    # A signal ends only the waiting.
+    # A signal interrupts only the wait, so keep waiting until the command has exited.
     while kill -0 $! 2>/dev/null; do wait $! || status=$?; done
     if ((status == 124 || status == 137)); then say "ended after $minutes minutes: $what"; fi
     return $status
@@ -66,7 +66,7 @@ in_time "the tests on real servers" "$here/pgbaton" mvn -B -Dstyle.color=never -
 status=${PIPESTATUS[0]}
 if ((status == 124 || status == 137)); then tell_unrun; fi
 
-# What the entry script says where it cannot go on.
+# Test the entry script's error messages.
 say "trouble: no root, no network, no space"
 trouble=$(in_time "the tests of the entry script" "$here/lab/scripts/trouble-test.sh" "$here") || status=1
 read -r trouble_passed _ trouble_failed _ <<<"${trouble:-0 passed, 1 failed}"
@@ -77,7 +77,7 @@ wait $checks || {
     status=1
 }
 
-# Three booted servers, their packages and the playbook: with what was built beside the labs.
+# Test the packages and the playbook on three booted hosts, using the packages that checks.sh built.
 hosts_passed=0 hosts_failed=0
 if ((status == 0)) && hosts_can_boot; then
     say "three servers that a playbook makes a cluster"
@@ -96,7 +96,7 @@ if [[ $which == all ]]; then
 fi
 
 count_tests
-# Of checks.sh, where it came so far.
+# Add the results of the pipeline tests, if checks.sh got that far.
 if read -r pipelines_passed _ pipelines_failed _ pipelines_skipped _ 2>/dev/null <"$here/target/checks/target/pipelines-test.txt"; then
     tests=$((tests + pipelines_passed + pipelines_failed + pipelines_skipped))
 fi
@@ -105,7 +105,7 @@ if ((skipped > 0)); then tell_skipped; fi
 if ((failed > 0)); then tell_failed; fi
 failed=$((failed + trouble_failed + hosts_failed + ${pipelines_failed:-0}))
 skipped=$((skipped + ${pipelines_skipped:-0}))
-# shellcheck disable=SC2310 # it fails by its status alone
+# shellcheck disable=SC2310 # only its exit status indicates failure
 if ! tell_costs && ((${#long_chosen[@]} == 0)); then
     say "a module's tests cost too much: make them cheaper, tag those long that prove something rare, or raise its budget in lab/test-budgets.txt and say why"
     status=1

@@ -1,6 +1,6 @@
 #!/bin/sh
-# their-host.sh NUMBER LEADER: run on a booted host, it makes it a node of a cluster as people have them whom pgbaton is to
-# take over. The first number is the primary; the others copy it. LEADER is repmgr, or nobody: then a person fails over.
+# their-host.sh NUMBER LEADER: runs on a booted host, and makes it a node of a typical existing cluster for pgbaton to take over. Node 1 is
+# the primary; the others are cloned from it. LEADER is "repmgr", or "nobody" for a cluster with manual failover.
 set -e
 number=$1 leader=$2
 data=/var/lib/postgresql/17/main
@@ -11,7 +11,7 @@ repmgr() { su postgres -c "PATH=/usr/lib/postgresql/17/bin:\$PATH repmgr -f /etc
 echo 'deb [trusted=yes] file:/srv/packages ./' >/etc/apt/sources.list.d/packages.list
 apt-get update -q
 if [ "$leader" = repmgr ]; then programs="$programs repmgr postgresql-17-repmgr"; fi
-# shellcheck disable=SC2086 # several words
+# shellcheck disable=SC2086 # word splitting is intended
 DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends $programs
 
 cat >"$settings/conf.d/own.conf" <<'CONF'

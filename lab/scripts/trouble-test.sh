@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# trouble-test.sh CHECKOUT: what the entry script says where it cannot go on, and after a Ctrl-C. Each case must end with an
-# exit status of its own, say what is wrong, where and what to do, and leave nothing mounted, running or half-made.
-# Ends with "N passed, M failed" on standard output; needs root.
+# trouble-test.sh CHECKOUT: tests the entry script's error messages, and its cleanup after Ctrl-C. Each case must exit with a nonzero
+# status, say what failed, where, and what to do, and leave no mounts, processes or partial files behind.
+# Prints "N passed, M failed" to standard output at the end. Needs root.
 set -uo pipefail
 here=$1
 cache=${PGBATON_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/pgbaton}
@@ -9,7 +9,7 @@ passed=0 failed=0
 work=$(mktemp -d /tmp/pgbaton-trouble.XXXXXX)
 trap 'rm -rf --one-file-system -- "$work"' EXIT
 
-# expect NAME "PATTERN|PATTERN..." COMMAND...: COMMAND fails and says each pattern.
+# expect NAME "PATTERN|PATTERN..." COMMAND...: asserts that the command fails and prints each pattern.
 expect() {
     local name=$1 patterns=$2 said status=0 pattern wrong=''
     shift 2
@@ -29,7 +29,7 @@ expect() {
     fi
 }
 
-# The entry script alone, where anybody may read it.
+# Copy only the entry script and its files, to a place that all users can read.
 mkdir -p "$work/door/lab"
 cp -r -- "$here/lab/scripts" "$work/door/lab/"
 cp -- "$here/pgbaton" "$work/door/"
@@ -40,7 +40,7 @@ expect "no root and no container tool" \
     "this needs root on |Run it as root: sudo $work/door/pgbaton|Docker or Podman|--privileged" \
     "${nobody[@]}" "$work/door/pgbaton" demo
 
-# A machine with few tools; the entry script adds the sbin folders itself, which is taken out here.
+# Simulate a machine with few tools. The entry script adds the sbin directories to PATH, so remove that line from the copy.
 mkdir -p "$work/few"
 for tool in bash dirname readlink basename cksum cut uname; do ln -s "$(command -v "$tool")" "$work/few/$tool"; done
 cp -r -- "$work/door" "$work/door-few"
@@ -65,7 +65,7 @@ expect "no network to fetch the toolbox from" \
 [[ -z $(find "$work/cache/toolbox" -mindepth 1 -maxdepth 1 -type d) ]] ||
     { failed=$((failed + 1)) && echo "trouble-test: no network: a half toolbox was left" >&2; }
 
-# A debootstrap that fails as the one of an older or differently set up machine does.
+# A fake debootstrap that fails as it would on an older or differently configured machine.
 mkdir -p "$work/old"
 printf '#!/bin/sh\necho "E: $FAILURE"\nexit 1\n' >"$work/old/debootstrap"
 chmod +x "$work/old/debootstrap"
@@ -90,7 +90,7 @@ expect "a JDK for the packages that is none" \
     "PGBATON_JDK=$work/few: this is no JDK|unset PGBATON_JDK" \
     env PGBATON_JDK="$work/few" "$here/pgbaton" packages
 
-# Without the real one's Maven and libraries; the toolbox is there, for the tests before this one ran in it.
+# A checkout without the real one's Maven and libraries. The toolbox exists, because the earlier tests ran in it.
 cp -r -- "$here/mvnw" "$here/.mvn" "$here/packages" "$work/door/"
 expect "packages of a clone where nothing was built yet" \
     "the build failed|no POM in this directory|The whole log: $work/door/target/build.log" \
@@ -99,15 +99,15 @@ expect "no network to build with" \
     "the build failed|Is the network (and its proxy: http_proxy) all right?|The whole log: $work/door/target/build.log" \
     unshare --net env -u MAVEN_USER_HOME "HOME=$work/home" "PGBATON_CACHE=$cache" "PGBATON_RUNS=$work/runs" "$work/door/pgbaton" status
 
-# Processes in the toolbox (a zombie has no root any more), and shared memory that outlives its processes.
+# Counts the processes in the toolbox (zombies have no root directory), and the shared memory that can outlive its processes.
 left_over() {
     readlink /proc/[0-9]*/root | grep -cF "$cache/toolbox/"
     find /dev/shm -name 'PostgreSQL.*' | wc -l
     wc -l </proc/sysvipc/shm
 }
 
-# Ctrl-C signals the foreground process group; job control gives the demo one of its own. Where the tests themselves
-# run in the background SIGINT is ignored, which children inherit.
+# Ctrl-C signals the foreground process group, so use job control to give the demo its own group. Also reset SIGINT: if the tests run in the
+# background, it is ignored, and child processes inherit that.
 before=$(left_over) status=0
 set -m
 env --default-signal=INT "$here/pgbaton" demo >"$work/demo.log" 2>&1 </dev/null &

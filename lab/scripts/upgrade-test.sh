@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# upgrade-test.sh CHECKOUT [COMMIT]: services of an older commit look after a cluster, and this checkout's take their place, one after
-# the other, while a client writes. The write role moves while both versions run, and again at the end. No acknowledged write may be lost.
+# upgrade-test.sh CHECKOUT [COMMIT]: tests a rolling upgrade of pgbaton. The services of an older commit manage a cluster, and are replaced
+# one by one with this checkout's while a client writes. The primary changes while both versions are running, and again at the end. No
+# acknowledged write may be lost.
 set -euo pipefail
 here=$1 commit=${2:-89ba683}
 # shellcheck source=lab/scripts/common.sh
 . "$here/lab/scripts/common.sh"
 results=$here/target/upgrade
-# Where the user postgres may read it, too, as this checkout.
+# Clone the older version inside this checkout, so that the user postgres can read it too.
 before=$results/$commit
 
 older() { "$before/pgbaton" "$@"; }
@@ -22,12 +23,12 @@ end() {
     pkill -f "$before/after/" || :
 }
 
-# This version's command, in the older one's lab.
+# Runs this checkout's pgbaton command in the older version's lab.
 newer() {
     older toolbox java --sun-misc-unsafe-memory-access=allow -cp "$before/after/cli/*:$before/after/cli/lib/*" io.pgbaton.cli.Main --etcd="$etcd" "$@"
 }
 
-# replace INSTANCE: its process ends in good order, and this version's begins with the same settings.
+# replace INSTANCE: stops a service cleanly, and starts this checkout's version of it with the same settings.
 replace() {
     local instance=$1 pid word log=$results/$1.log words=()
     pid=$(service "$instance")
@@ -48,7 +49,7 @@ service() {
     done
 }
 
-# Until more is acknowledged than can have been under way.
+# Waits for 20 more acknowledged writes, which is more than can have been in flight.
 await_writes() {
     local enough tries
     enough=$(($(wc -l <"$results/acknowledged") + 20))
@@ -59,11 +60,12 @@ await_writes() {
     fail "nothing is written any more"
 }
 
-# switch_over COMMAND: by that version's command, once the last old primary is a voter again: pgbaton restarts it as a standby.
+# switch_over older|newer: runs a switchover with that version's command. Retries until pgbaton has restarted the previous primary as a
+# standby and it is a voter again.
 switch_over() {
     local tries
     for ((tries = 0; tries < 60; tries++)); do
-        # shellcheck disable=SC2310 # refused until then
+        # shellcheck disable=SC2310 # fails until the switchover is possible
         ! "$1" switchover --author upgrade-test >"$results/switchover.log" 2>&1 || return 0
         sleep 1
     done
@@ -90,7 +92,7 @@ connection=${connection/\$(cat */$(cat "$(sed -n 's/.*(cat \(.*\)).*/\1/p' <<<"$
 etcd=$(tr '\0' '\n' <"/proc/$(service coordinator-1)/cmdline" | sed -n 's/^-Dpgbaton.etcd.endpoints=//p')
 older toolbox psql --no-psqlrc --quiet --command='create table written (id bigint primary key)' "$connection"
 : >"$results/acknowledged"
-# shellcheck disable=SC2016 # expands there
+# shellcheck disable=SC2016 # expands in the inner shell
 older toolbox sh -c 'number=0
     while :; do
         number=$((number + 1))

@@ -28,11 +28,13 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * The lab that all tests of a class share: everything runs, pgbaton has taken the cluster over, and
- * each test begins with a whole cluster. What a failed test left dead, frozen or cut off is
- * repaired before the next; when that fails, the tests that are left fail without waiting for a
- * whole cluster each. Use it as a static field with {@code @RegisterExtension}; a {@link SharedLab}
- * where no other lab is needed than that of the other classes.
+ * A JUnit extension that provides one lab for all tests of a class. All servers and services are
+ * running, pgbaton has adopted the cluster, and each test starts with a healthy cluster. Hosts that
+ * a failed test left killed, frozen or partitioned are repaired before the next test. If the repair
+ * fails, the remaining tests fail immediately instead of each waiting for a healthy cluster.
+ *
+ * <p>Declare it as a static field with {@code @RegisterExtension}. Use a {@link SharedLab} if the
+ * class does not need a lab of its own.
  */
 public sealed class AdoptedLab
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback
@@ -49,7 +51,10 @@ public sealed class AdoptedLab
     }
 
     /**
-     * @param how what to change in a lab of everything; called before any {@code @BeforeAll}
+     * Creates an extension with a customized lab.
+     *
+     * @param how modifies a builder that already includes all servers and services; called before
+     *     any {@code @BeforeAll} method
      */
     public AdoptedLab(UnaryOperator<LabBuilder> how) {
         this.how = how;
@@ -91,7 +96,9 @@ public sealed class AdoptedLab
         }
     }
 
-    /** Starts a lab and hands its cluster to pgbaton; on a failure nothing is left running. */
+    /**
+     * Starts a lab and has pgbaton adopt its cluster. Stops the lab again if the adoption fails.
+     */
     final Lab adopted() {
         Lab lab = how.apply(Lab.builder().everything()).start();
         try {
@@ -107,7 +114,7 @@ public sealed class AdoptedLab
         running = lab;
     }
 
-    /** Whether a test has left what could not be mended. */
+    /** Returns whether the lab could not be repaired after a failed test. */
     final boolean beyondRepair() {
         return beyondRepair != null;
     }
@@ -120,17 +127,19 @@ public sealed class AdoptedLab
         return new EtcdJsonClient(lab());
     }
 
-    /** The topology in force. */
+    /** Returns the current topology from etcd. */
     public Topology topology() {
         return etcd().get(Key.topology(LabClusterFile.CLUSTER)).orElseThrow();
     }
 
-    /** Clients that write through the pool: 4 connections, 100 inserts a second together. */
+    /**
+     * Starts clients that write through PgBouncer: 4 connections, 100 inserts per second in total.
+     */
     public LoadClient load() {
         return LoadClient.start(() -> lab().pgbouncer().connect(new Properties()), 4, 100);
     }
 
-    /** The clients write again. */
+    /** Waits until 200 more of the clients' writes have been acknowledged. */
     public void awaitWrites(LoadClient load) {
         long enough = load.acknowledgedCount() + 200;
         Await.until(
@@ -142,7 +151,10 @@ public sealed class AdoptedLab
                 () -> load.acknowledgedCount() >= enough);
     }
 
-    /** The clients write again, to this primary and no other; nothing acknowledged is lost. */
+    /**
+     * Waits for more writes, stops the clients, and asserts that {@code primary} is the only
+     * writable node and has every acknowledged write.
+     */
     public void assertWritesGoOn(LoadClient load, String primary) {
         awaitWrites(load);
         load.stop();
@@ -154,7 +166,7 @@ public sealed class AdoptedLab
         }
     }
 
-    /** The names of the nodes that take writes. */
+    /** Returns the names of the nodes that accept writes. */
     public List<String> writable() {
         return new ClusterInspector(lab().nodes())
                 .writable().stream().map(PostgresServer::name).toList();

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class LabBuilderTest {
 
-    /** Two servers of one name would fight for its port, and each for the other's log. */
+    /** Two servers with the same name would compete for the same port and log file. */
     @Test
     void shouldTakeTheLastWordOnHowManyThereAre() {
         // Given

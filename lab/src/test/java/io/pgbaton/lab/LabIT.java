@@ -27,7 +27,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Hosts die, hang, vanish and come back. Each test leaves the shared lab whole. */
+/**
+ * Tests that the lab can kill, freeze, partition and restart hosts. All hosts are restored after
+ * each test, because the tests share one lab.
+ */
 @Tag("long-lab")
 class LabIT {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -62,7 +65,10 @@ class LabIT {
         assertThat(new ClusterInspector(lab.nodes()).streamingFrom(primary)).isEqualTo(2);
     }
 
-    /** The kernel may start further ones at any time, which are not among them. */
+    /**
+     * Requires real-time priority for only one kernel worker thread: the kernel can start new
+     * workers at any time, and those keep the default priority.
+     */
     @Test
     void shouldLetTheKernelEndSyncsBeforeServersCompute() throws IOException {
         // Given
@@ -84,7 +90,10 @@ class LabIT {
         }
     }
 
-    /** proc(5): rt_priority is the 40th field of stat, the name in parentheses the second. */
+    /**
+     * Returns the real-time priority of a process. According to proc(5), rt_priority is field 40 of
+     * the stat file, and the name in parentheses is field 2.
+     */
     private static int realTimeRank(Path process) throws IOException {
         String stat = Files.readString(process.resolve("stat"));
         return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[40 - 3]);
@@ -148,7 +157,8 @@ class LabIT {
         // When
         lab.cut("pg3");
 
-        // Then: nothing answers, and the primary loses the stream that was open before the cut.
+        // Then: pg3 is unreachable, and the primary loses the replication connection that was open
+        // before the cut.
         assertThat(lab.node("pg3").ready()).isFalse();
         awaitStreams(1);
         lab.heal("pg3");
@@ -161,7 +171,7 @@ class LabIT {
         // When
         lab.cutWalStream("pg1", "pg2");
 
-        // Then: the standby still answers; it finds the silence out and dials afresh.
+        // Then: the standby is still reachable; it detects the dead connection and reconnects.
         assertThat(lab.node("pg2").ready()).isTrue();
         List<Integer> before = new ClusterInspector(lab.nodes()).walStreamPorts("pg1", "pg3");
         awaitStreams(2);

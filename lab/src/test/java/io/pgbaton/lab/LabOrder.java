@@ -7,9 +7,10 @@ import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
 
 /**
- * Which test class runs when: first those whose JVMs record AOT caches, which all later labs start
- * faster with; last, one after another, those that share a lab, for no other lab can be up beside
- * it. Otherwise by name, so that each run has the same order.
+ * Orders the lab's test classes. Classes whose JVMs record AOT caches run first, so that all later
+ * labs start faster. Classes that use the {@link SharedLab} run last and consecutively, because no
+ * other lab can run at the same time. Within each group, classes are sorted by name, so every run
+ * has the same order.
  */
 public final class LabOrder implements ClassOrderer {
 

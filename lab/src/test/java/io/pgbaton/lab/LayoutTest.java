@@ -20,15 +20,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What holds in all modules beside what their dependencies forbid (CONTRIBUTING.md): subjects do
- * not go in circles, decisions are pure, and each kind of server has one client.
+ * Checks the architecture rules that module dependencies cannot enforce (see CONTRIBUTING.md):
+ * packages have no dependency cycles, decision logic does no I/O, and each kind of server has one
+ * client.
  */
 @AnalyzeClasses(
         locations = LayoutTest.Modules.class,
         importOptions = ImportOption.DoNotIncludeTests.class)
 class LayoutTest {
 
-    /** Otherwise a rule may find nobody whom it is about. */
+    /** True if all services have been compiled. Otherwise a rule is allowed to match no classes. */
     private static final boolean ALL_BUILT =
             Stream.of(
                             "health-monitor",
@@ -39,7 +40,7 @@ class LayoutTest {
                     .allMatch(
                             service -> Files.isDirectory(Path.of("..", service, "target/classes")));
 
-    /** Those that are built. */
+    /** Provides the class directories of the modules that have been compiled. */
     static final class Modules implements LocationProvider {
 
         @Override
@@ -59,12 +60,15 @@ class LayoutTest {
     static final ArchRule shouldHaveNoCirclesOfSubjects =
             slices().matching("io.pgbaton.(*).(*)..").should().beFreeOfCycles();
 
-    /** Values of the store: annotations only say how they stand there. */
+    /** Values stored in etcd may use Jackson's annotations, which only describe their JSON form. */
     @ArchTest
     static final ArchRule shouldKeepValuesPure =
             pure("io.pgbaton.cluster.domain..", "com.fasterxml.jackson.annotation..");
 
-    /** Time and I/O come through small interfaces. */
+    /**
+     * The coordinator's decision logic accesses the clock and does I/O only through small
+     * interfaces.
+     */
     @ArchTest
     static final ArchRule shouldJudgeFromRecordsAlone =
             pure(
@@ -126,7 +130,7 @@ class LayoutTest {
                             "io.pgbaton.cluster.domain..",
                             "io.pgbaton.cluster.spec..");
 
-    /** Others read events with this module alone. */
+    /** Third-party consumers need only the events module to read events. */
     @ArchTest
     static final ArchRule shouldReadEventsWithJacksonAlone =
             classes()
@@ -147,7 +151,10 @@ class LayoutTest {
                     .dependOnClassesThat()
                     .resideInAnyPackage("io.etcd..", "io.grpc..");
 
-    /** Events are read where they are shown, too. */
+    /**
+     * Besides the event bus, the packages that display events may use the Kafka client to read
+     * them.
+     */
     @ArchTest
     static final ArchRule shouldSpeakToKafkaInFewPlaces =
             onlyIn("io.pgbaton.connect.bus..", "io.pgbaton.*.events..")
@@ -162,7 +169,7 @@ class LayoutTest {
                     .dependOnClassesThat()
                     .resideInAnyPackage("io.vertx.pgclient..", "io.vertx.sqlclient..");
 
-    /** Its answers end. */
+    /** All HTTP requests use one client, which puts limits on responses. */
     @ArchTest
     static final ArchRule shouldAskByHttpThroughOneClient =
             onlyIn("io.pgbaton.connect.http..")
@@ -170,7 +177,10 @@ class LayoutTest {
                     .dependOnClassesThat()
                     .haveFullyQualifiedName("java.net.http.HttpClient");
 
-    /** All others know the ports: what they do can be tried without servers. */
+    /**
+     * Only wiring and adapter classes use the concrete etcd, PostgreSQL and Kafka clients. All
+     * other code uses interfaces, so it can be tested without servers.
+     */
     @ArchTest
     static final ArchRule shouldChooseClientsAtTheEdge =
             onlyIn("io.pgbaton.connect..", "io.pgbaton.*", "..adapter..", "..events..")
@@ -184,7 +194,7 @@ class LayoutTest {
                             "io.pgbaton.connect.postgres..",
                             "io.pgbaton.connect.bus..");
 
-    /** It waits on event loops, which nobody else is to know. */
+    /** Vert.x and its event loops are an implementation detail of the adapters. */
     @ArchTest
     static final ArchRule shouldKeepVertxInItsAdapters =
             noClasses()
@@ -207,7 +217,10 @@ class LayoutTest {
                     .dependOnClassesThat()
                     .resideInAPackage("io.vertx..");
 
-    /** A service's first package wires it; the others know ports. */
+    /**
+     * Only a service's top-level package uses Quarkus, to wire the service. Its subpackages depend
+     * on interfaces.
+     */
     @ArchTest
     static final ArchRule shouldKnowTheFrameworkAtTheEdgeOnly =
             noClasses()
@@ -226,7 +239,7 @@ class LayoutTest {
                     .dependOnClassesThat()
                     .resideInAPackage("io.quarkus..");
 
-    /** What writes, says so by its place: all else in the gateway only shows. */
+    /** Only the gateway's webhook and store packages may write to etcd; the rest is read-only. */
     @ArchTest
     static final ArchRule shouldWriteFromTheGatewayInTwoPlaces =
             noClasses()
@@ -240,7 +253,7 @@ class LayoutTest {
                     .haveFullyQualifiedName("io.pgbaton.cluster.store.Change")
                     .allowEmptyShould(!ALL_BUILT);
 
-    /** The lab sees pgbaton from outside, and not by pgbaton's own clients. */
+    /** The lab observes pgbaton from outside, without using pgbaton's own clients. */
     @ArchTest
     static final ArchRule shouldLookFromOutside =
             noClasses()
@@ -259,7 +272,7 @@ class LayoutTest {
                             "io.pgbaton.cli..",
                             "io.vertx..");
 
-    /** Hosts can be used without what pgbaton knows of clusters. */
+    /** The lab's host package can be used without pgbaton's cluster model. */
     @ArchTest
     static final ArchRule shouldKnowHostsWithoutClusters =
             noClasses()
@@ -269,7 +282,10 @@ class LayoutTest {
                     .dependOnClassesThat()
                     .resideInAnyPackage("io.pgbaton.cluster..", "io.pgbaton.connect..");
 
-    /** Of a package that decides: it knows itself, these, and nothing that waits or reads. */
+    /**
+     * Returns a rule for a package of decision logic: {@code home} may depend only on itself, on
+     * {@code others}, and on basic JDK packages, so that it does not block or do I/O.
+     */
     private static ArchRule pure(String home, String... others) {
         return classes()
                 .that()
@@ -294,7 +310,10 @@ class LayoutTest {
                 .allowEmptyShould(!ALL_BUILT);
     }
 
-    /** Whoever is neither there nor in the lab, which is to look from outside. */
+    /**
+     * Starts a rule for all classes outside the given packages. The lab is exempt, because it
+     * observes pgbaton from outside with its own clients.
+     */
     private static GivenClassesConjunction onlyIn(String... homes) {
         return noClasses()
                 .that()

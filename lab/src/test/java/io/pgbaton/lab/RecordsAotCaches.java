@@ -6,9 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The lab of this test class is started with {@link LabBuilder#training}: it runs before those that
- * are not, so that their JVMs start with what its JVMs learned. Together such classes start every
- * program that has a cache.
+ * Marks a test class whose lab is started with {@link LabBuilder#training}. Such classes run first,
+ * so that the JVMs of later labs can use the AOT caches that they recorded. Together, these classes
+ * start every program that has a cache.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

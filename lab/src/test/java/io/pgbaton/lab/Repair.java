@@ -11,7 +11,7 @@ import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
 import java.util.List;
 
-/** Makes a lab whole again, whatever a failed test left behind. */
+/** Restores a lab to a healthy state after a failed test. */
 final class Repair {
 
     private static final Duration FAILOVER = Duration.ofSeconds(30);
@@ -23,10 +23,10 @@ final class Repair {
     }
 
     /**
-     * Heals, thaws and starts all hosts, and ends what holds failovers back; what cannot go on as a
-     * standby is cloned anew from the primary.
+     * Reconnects, thaws and starts all hosts, and clears the hold and the failover history that
+     * could block a failover. Database nodes that are down are recloned from the primary.
      *
-     * @throws LabFailure when the cluster does not become whole
+     * @throws LabFailure if the cluster does not become healthy
      */
     void everything() {
         lab.healAll();
@@ -44,7 +44,10 @@ final class Repair {
         Health.await(lab);
     }
 
-    /** Who takes writes, after a failover that may be under way, or else when all are started. */
+    /**
+     * Returns the name of the primary, after waiting for a failover that may be in progress. If no
+     * primary appears, starts all nodes and waits again.
+     */
     private String primary(List<String> nodes) {
         try {
             Await.until("a failover", FAILOVER, () -> lab.primary().isPresent());

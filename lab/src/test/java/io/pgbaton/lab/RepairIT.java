@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a failed test may leave behind does not fail the next one. */
+/** Tests that the faults left behind by a failed test are repaired before the next test. */
 @Tag("long-lab")
 class RepairIT {
 

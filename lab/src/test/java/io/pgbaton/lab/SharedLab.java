@@ -5,17 +5,17 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
 /**
- * The {@link AdoptedLab} of everything that all classes with a field of this type share: the first
- * of them starts it, it is closed when the last test is over ({@link LabOrder}). What a class
- * changes beyond what {@link Repair} mends (settings of the cluster, for example) it changes back,
- * or it has a lab of its own. A lab that cannot be repaired is replaced for the next class.
+ * An {@link AdoptedLab} with all services that is shared by all test classes with a field of this
+ * type. The first such class starts the lab, and it is closed after the last test (see {@link
+ * LabOrder}). A class must revert any change that {@link Repair} does not undo, such as cluster
+ * settings, or else use its own lab. A lab that cannot be repaired is replaced for the next class.
  */
 public final class SharedLab extends AdoptedLab {
 
     private static final Namespace NAMESPACE = Namespace.create(SharedLab.class);
     private static final String KEY = "lab";
 
-    /** Closed by JUnit when all tests of the run are over. */
+    /** Holds the lab in JUnit's root store, which closes it after all tests of the run. */
     private record Running(Lab lab) implements AutoCloseable {
 
         @Override
@@ -24,7 +24,7 @@ public final class SharedLab extends AdoptedLab {
         }
     }
 
-    /** With a gateway, which only one of those classes needs. */
+    /** Creates the extension. The lab includes a gateway, although only one test class needs it. */
     public SharedLab() {
         super(everything -> everything.gateways(1).alertsSoon());
     }

@@ -7,35 +7,37 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** The files of a lab's etcd members, which can be lost, and put back as they were. */
+/** Deletes, copies and restores the data directories of a lab's etcd members. */
 public final class EtcdData {
 
     private final Lab lab;
     private final List<String> members;
 
     /**
-     * @param members all of the lab's
+     * Creates an instance for the given lab.
+     *
+     * @param members the names of all etcd members in the lab
      */
     public EtcdData(Lab lab, String... members) {
         this.lab = lab;
         this.members = List.of(members);
     }
 
-    /** Every member starts empty. */
+    /** Restarts every member with an empty data directory. */
     public void lose() {
         members.forEach(lab::kill);
         members.forEach(member -> Commands.run("rm", "-r", files(member)));
         start();
     }
 
-    /** Keeps a copy. */
+    /** Saves a copy of every member's data directory, and restarts the members. */
     void copy() {
         members.forEach(lab::kill);
         members.forEach(member -> Commands.run("cp", "-a", files(member), kept(member)));
         start();
     }
 
-    /** Every member starts with the copy. */
+    /** Restarts every member from the copy that {@link #copy} saved. */
     void putBack() {
         members.forEach(lab::kill);
         members.forEach(
@@ -46,7 +48,7 @@ public final class EtcdData {
         start();
     }
 
-    /** All at once: none is ready without another. */
+    /** Starts the members concurrently, because a member is not ready until it has a quorum. */
     private void start() {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             members.forEach(member -> threads.submit(() -> lab.start(member)));

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** etcd comes back empty, or as it was before: the nodes know better, and clients write on. */
+/**
+ * Tests recovery after etcd comes back empty or from an old copy. The state on the nodes takes
+ * precedence, and clients continue to write.
+ */
 class EtcdLostIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -38,7 +41,7 @@ class EtcdLostIT {
         etcd = new EtcdData(lab, "etcd1", "etcd2", "etcd3");
     }
 
-    /** An old primary boots meanwhile, and nobody tells it that it is one. */
+    /** An old primary also boots while etcd is empty, so it cannot learn that it was replaced. */
     @Test
     void shouldGoOnAboveTheLastEpochWhenEtcdHasLostAll() {
         // Given
@@ -66,7 +69,7 @@ class EtcdLostIT {
         }
     }
 
-    /** Kills the primary; who takes over. */
+    /** Kills the primary, waits for the failover, and returns the name of the new primary. */
     private static String failOver(String primary) {
         lab.kill(primary);
         await().atMost(SOON).until(() -> !ADOPTED.topology().primary().equals(primary));
@@ -95,7 +98,7 @@ class EtcdLostIT {
         }
     }
 
-    /** An alert says that nobody would take over. */
+    /** Waits for the etcd-behind alert, which warns that no failover is possible. */
     private static void assertCalled() {
         await().atMost(SOON)
                 .untilAsserted(
@@ -116,7 +119,10 @@ class EtcdLostIT {
                 .satisfies(ended -> assertThat(ended.advice()).contains("--recover orders"));
     }
 
-    /** Whoever took the writes goes on, in a later epoch. */
+    /**
+     * Runs {@code apply --recover}, and asserts that the same node is still the primary, in a later
+     * epoch.
+     */
     private static void assertGoesOn(Topology before) {
         LabAdoption.cli(
                 lab,

@@ -29,8 +29,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Takes each privilege of grants.sql away on a real server, and gives it back as adoption says; and
- * sets for every session what would harm pgbaton's own.
+ * Revokes each privilege in grants.sql on a real server, and restores it with the statement that
+ * adoption suggests. Also tests that pgbaton's sessions are not affected by harmful database-wide
+ * settings.
  */
 class GrantsIT {
 
@@ -51,7 +52,7 @@ class GrantsIT {
                 ClusterSpecReader.read(
                         Files.readString(LabClusterFile.write(lab, "15m")),
                         "the lab's cluster file");
-        // docs/privileges.md has people do that.
+        // docs/privileges.md tells administrators to do this.
         asSuperuser("revoke connect on database postgres from public");
     }
 
@@ -61,7 +62,10 @@ class GrantsIT {
         VERTX.close();
     }
 
-    /** But the one without which nobody can look for the others. */
+    /**
+     * Returns all grants except the control role's CONNECT privilege, which is needed to check the
+     * others.
+     */
     static Stream<Grants.Grant> grants() {
         String looks = "database postgres to " + spec.credentials().control().user();
         return Grants.of(spec.credentials()).stream()
@@ -121,7 +125,7 @@ class GrantsIT {
         }
     }
 
-    /** The statement that undoes it. */
+    /** Returns the SQL statement that reverses the given grant. */
     private static String withdrawn(String statement) {
         if (statement.endsWith(" replication")) {
             return statement.replace(" replication", " noreplication");

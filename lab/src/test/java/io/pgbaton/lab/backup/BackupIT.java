@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** With pgBackRest. */
+/** Runs the backup scenarios with pgBackRest. */
 class BackupIT extends BackupStories {
 
     @RegisterExtension
@@ -32,8 +32,8 @@ class BackupIT extends BackupStories {
                                     .with(LabPlan.Extra.PGBACKREST));
 
     /**
-     * What a user's file may say and nothing of pgbaton's may go by: where a restore writes, which
-     * servers a backup asks, what is checked and kept.
+     * Settings that a user's pgbackrest.conf may contain and that pgbaton must override: where a
+     * restore writes, which servers a backup contacts, and what is verified and retained.
      */
     private static final String USERS =
             """
@@ -85,7 +85,9 @@ class BackupIT extends BackupStories {
         assertThat(elsewhere()).doesNotExist();
     }
 
-    /** Whatever the user's file says of a second server. */
+    /**
+     * The backup must ignore the second server ({@code pg2-host}) in the user's pgbackrest.conf.
+     */
     @Test
     @Order(15)
     void shouldRestoreAnIncrementalBackupOfAStandbyAcrossASwitchover() {
@@ -113,7 +115,7 @@ class BackupIT extends BackupStories {
                 .containsPattern(base + "_\\S+ can be restored");
     }
 
-    /** The second one is for the day on which the first is gone. */
+    /** A restore must use the second repository when the backups in the first are lost. */
     @Test
     @Order(30)
     void shouldTakeABackupIntoEachRepositoryAndRestoreFromEither() throws IOException {

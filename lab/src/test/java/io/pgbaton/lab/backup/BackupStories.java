@@ -46,7 +46,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** What backups are for, told with one tool and in one order: each story goes on from the last. */
+/**
+ * Backup and restore scenarios that each subclass runs with one backup tool. The tests run in a
+ * fixed order, and each continues from the state that the previous one left.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class BackupStories {
 
@@ -55,7 +58,7 @@ abstract class BackupStories {
 
     private static final Pattern MOMENT = Pattern.compile("--time (\\S+Z)");
 
-    /** Nobody else's nodes archive. */
+    /** Returns the subclass's own lab. The nodes of other labs do not archive WAL. */
     abstract Lab lab();
 
     @Test
@@ -84,11 +87,14 @@ abstract class BackupStories {
         assertThat(orders.restored()).containsExactly("first");
     }
 
-    /** Its control file has the old timeline until its first checkpoint, which is spread. */
+    /**
+     * A new primary's control file shows the old timeline until its first checkpoint, which is a
+     * spread checkpoint and can take a long time.
+     */
     @Test
     @Order(2)
     void shouldBackUpANewPrimaryThatHasMuchToWriteOut() {
-        // Given: what else is to run on the node that was killed
+        // Given: the remaining servers on the host that was killed are started again
         Lab lab = lab();
         lab.nodes().forEach(node -> lab.start(node.name()));
         lab.primary()
@@ -178,7 +184,7 @@ abstract class BackupStories {
     void shouldLeadToTheLastMomentBeforeAHole() throws IOException {
         // Given
         Lab lab = lab();
-        // It looks for holes as it starts, and not again before the end of this test.
+        // The scheduler checks for WAL gaps at startup, and then not again during this test.
         lab.kill("scheduler-1");
         lab.start("scheduler-1");
         assertThat(LabAdoption.cli(lab, "drill", "now")).contains("can be restored");
@@ -227,7 +233,7 @@ abstract class BackupStories {
         assertThat(alert(lab, "wal-missing")).isEmpty();
     }
 
-    /** As rules for old files in a bucket do it. */
+    /** Deletes all archived WAL, as a bucket's lifecycle rule for old files would. */
     @Test
     @Order(20)
     void shouldBeginAnewWhereNoBackupCanBeRestored() throws IOException {
@@ -265,7 +271,7 @@ abstract class BackupStories {
         }
     }
 
-    /** The labels of all. */
+    /** Returns the labels of all backups. */
     static List<String> backups(Lab lab) {
         return LabAdoption.cli(lab, "backup", "list")
                 .lines()
@@ -274,7 +280,10 @@ abstract class BackupStories {
                 .toList();
     }
 
-    /** As a disk does it: nobody notices until the page is read. */
+    /**
+     * Overwrites part of a table's first page, as a faulty disk would. The corruption is not
+     * detected until the page is read.
+     */
     private static void damage(PostgresServer node, String table) throws Exception {
         node.asSuperuser("vacuum (freeze) " + table + "; checkpoint;");
         try (Connection connection = node.connect(Role.CONTROL, "postgres");
@@ -291,7 +300,10 @@ abstract class BackupStories {
         }
     }
 
-    /** In the order of the log; the tool may rename its files meanwhile. */
+    /**
+     * Returns the archived WAL segments in WAL order. Tolerates files that the backup tool renames
+     * during the scan.
+     */
     private static List<Path> segments(Lab lab) {
         List<Path> segments = new ArrayList<>();
         FileVisitor<Path> visitor =

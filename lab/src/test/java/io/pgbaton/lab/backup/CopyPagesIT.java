@@ -14,7 +14,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A copy of a cluster without checksums, as Debian's packages make it; the lab's own has them. */
+/**
+ * Tests page verification on a cluster without data checksums, as Debian's packages create it. The
+ * lab's own cluster has checksums enabled.
+ */
 class CopyPagesIT {
 
     private static final String BIN = "/usr/lib/postgresql/17/bin/";

@@ -35,7 +35,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The cluster itself goes back; its clients stay with their PgBouncer. */
+/**
+ * Tests in-place point-in-time recovery (PITR) of the whole cluster. Clients keep using the same
+ * PgBouncer.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RestoreInPlaceIT {
 
@@ -52,7 +55,10 @@ class RestoreInPlaceIT {
                                     .with(LabPlan.Extra.PGBACKREST)
                                     .newestPostgres());
 
-    /** So that the data of that time let none of pgbaton's roles in with what it has now. */
+    /**
+     * Changes the passwords of pgbaton's roles, so that the restored data rejects their current
+     * passwords.
+     */
     private static final String OTHER_PASSWORDS =
             """
             create table present as select rolname, rolpassword from pg_authid where rolname like 'pgbaton%';
@@ -71,7 +77,7 @@ class RestoreInPlaceIT {
     private static Instant first;
     private static Instant second;
 
-    /** It would keep everybody from writing, and come to no end. */
+    /** Such a restore would block all writes and never finish. */
     @Test
     @Order(1)
     void shouldRefuseAMomentBeforeTheOldestBackup() {
@@ -98,7 +104,7 @@ class RestoreInPlaceIT {
         PostgresServer primary = LAB.lab().node(LAB.topology().primary());
         primary.asSuperuser("create database shop");
         primary.asSuperuser(OTHER_PASSWORDS);
-        // The commit that is given up to have the database back.
+        // This commit is sacrificed to get the dropped database back.
         primary.asSuperuser("create table later ()");
         first = Instant.now();
         primary.asSuperuser("drop database shop");
@@ -119,7 +125,7 @@ class RestoreInPlaceIT {
         assertThat(databases()).contains("shop");
     }
 
-    /** Those that can be connected to. */
+    /** Returns the names of the databases that are not marked as invalid. */
     private static List<String> databases() throws SQLException {
         List<String> names = new ArrayList<>();
         try (Connection look =
@@ -135,7 +141,7 @@ class RestoreInPlaceIT {
         return names;
     }
 
-    /** A host that nobody reaches is no reason to wait, and no reason to lose anything either. */
+    /** A restore that is stuck on an unreachable repository can be canceled without losing data. */
     @Test
     @Tag("long-backup")
     @Order(3)
@@ -182,7 +188,9 @@ class RestoreInPlaceIT {
         assertThat(orders().live()).containsExactly("first", "mistake");
     }
 
-    /** etcd is empty, two hosts have lost their data, and the third is off. */
+    /**
+     * Simulates a disaster: etcd is empty, two hosts have lost their data, and the third is down.
+     */
     @Test
     @Order(5)
     void shouldHaveTheClusterBackWhereAllIsLost() {
@@ -191,7 +199,7 @@ class RestoreInPlaceIT {
         orders().create();
         orders().commit("last");
         List<String> had = orders().live();
-        // One is under way after a restore.
+        // Retries, because a backup starts automatically after a restore and may still be running.
         await().atMost(SOON).ignoreExceptions().until(() -> backup().contains("in the repository"));
         String old = LAB.topology().primary();
         List<String> others = new ArrayList<>(List.of("pg1", "pg2", "pg3"));
@@ -234,7 +242,10 @@ class RestoreInPlaceIT {
         }
     }
 
-    /** As on a new host: settings, and an empty database. */
+    /**
+     * Replaces the node's data with an empty database and keeps its configuration, as on a new
+     * host.
+     */
     private static void installAnew(String node) {
         String data = data(node);
         Commands.runAsPostgres(

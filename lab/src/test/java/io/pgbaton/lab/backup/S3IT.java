@@ -34,8 +34,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * With pgBackRest and a bucket, over TLS. Each story goes on from the last, in one order: what is
- * restored at the end has crossed all that went wrong.
+ * Tests backups with pgBackRest to an S3 bucket over TLS. The tests run in a fixed order and build
+ * on each other, so the final restore spans all the failures that were injected.
  */
 @EnabledIf(
         value = "io.pgbaton.lab.server.S3Server#installed",
@@ -45,7 +45,7 @@ class S3IT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** Tens of megabytes, which cannot be packed well. */
+    /** Creates a table with tens of megabytes of data that compresses poorly. */
     private static final String MUCH =
             """
             create table much as
@@ -53,7 +53,7 @@ class S3IT {
                 from generate_series(1, 50000) i;
             """;
 
-    /** Of a copy that is on its way. */
+    /** The size of the target directory at which a restore is considered to be in progress. */
     private static final long SOME_BYTES = 10 << 20;
 
     @RegisterExtension
@@ -150,7 +150,7 @@ class S3IT {
                         data.toString(),
                         "--latest");
 
-        // Then: PostgreSQL does not start without this file
+        // Then: pg_control is missing, so PostgreSQL cannot start on the partial copy
         assertThat(told).contains("127.0.0.32:443 does not answer");
         assertThat(data.resolve("global/pg_control")).doesNotExist();
 
@@ -161,7 +161,10 @@ class S3IT {
         assertThat(orders.restored()).containsExactly("first", "second", "third");
     }
 
-    /** What a backup says while the primary cannot archive what is committed. */
+    /**
+     * Makes archiving fail by running {@code take}, commits a row, and returns the error message of
+     * a backup. Runs {@code giveBack} afterwards to end the failure.
+     */
     private String backupWithout(Runnable take, String commit, Runnable giveBack) {
         take.run();
         try {
@@ -174,7 +177,10 @@ class S3IT {
         }
     }
 
-    /** What the archive was owed is there, and nobody is told of trouble any more. */
+    /**
+     * Waits until the WAL backlog is archived, then asserts that a restore has the given commits
+     * and that the next backup clears the alert.
+     */
     private void catchUp(String... commits) {
         awaitArchived();
         restore();
@@ -188,8 +194,8 @@ class S3IT {
     }
 
     /**
-     * Runs the command, and cuts the server off once it is in the midst of its work. pgBackRest
-     * waits for a multiple of its time-out then.
+     * Runs a command, disconnects the S3 server as soon as {@code midst} is true, and returns the
+     * error message. Lowers io-timeout meanwhile, because pgBackRest waits several times that long.
      */
     private String broken(BooleanSupplier midst, String... words) {
         change("io-timeout=4", "io-timeout=1");
@@ -229,7 +235,10 @@ class S3IT {
         return lab.primary().orElseThrow();
     }
 
-    /** A switch wakes the archiver, which pauses for a minute after refusals. */
+    /**
+     * Waits until all current WAL is archived. Switches WAL segments to wake the archiver, which
+     * pauses for a minute after repeated failures.
+     */
     private void awaitArchived() {
         primary().asSuperuser("select pg_create_restore_point('owed');");
         String owed = ask("select pg_walfile_name(pg_switch_wal())");
@@ -261,7 +270,7 @@ class S3IT {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.mapToLong(file -> file.toFile().length()).sum();
         } catch (IOException | UncheckedIOException e) {
-            // Files come and go.
+            // The restore creates and removes files during the scan.
             return 0;
         }
     }

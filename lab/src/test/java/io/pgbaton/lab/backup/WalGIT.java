@@ -10,7 +10,10 @@ import java.util.Arrays;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** With WAL-G, which Debian does not have: where somebody has installed it. */
+/**
+ * Runs the backup scenarios with WAL-G. Skipped unless WAL-G is installed; Debian does not package
+ * it.
+ */
 @EnabledIf(value = "installed", disabledReason = "no wal-g is on the PATH")
 class WalGIT extends BackupStories {
 

@@ -8,7 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Twelve faults of a fixed seed under load: {@code ./pgbaton chaos --faults 12 --seed 1909}. */
+/**
+ * Injects twelve faults with a fixed seed under load, like {@code ./pgbaton chaos --faults 12
+ * --seed 1909}.
+ */
 @Tag("long-recovery")
 class ChaosIT {
     private static final long SEED = 1909;

@@ -17,7 +17,9 @@ class FaultScheduleTest {
     private static final Duration LONG = Duration.ofHours(1);
     private static final Duration SHORT = Duration.ofMillis(20);
 
-    /** {@link PlannedFault#brief()} by this pick, and not by 0. */
+    /**
+     * A value of {@code pick} for which {@link PlannedFault#brief()} is true. For 0 it is false.
+     */
     private static final int BRIEF = 1 << 4;
 
     private final FaultSchedule schedule = new FaultSchedule();
@@ -40,7 +42,7 @@ class FaultScheduleTest {
         assertThat(done.get(3)).isEqualTo("last");
     }
 
-    /** Here the first one's undoing ends only when the second one is undone as well. */
+    /** Undoing the first fault blocks until the second is undone, so both must run concurrently. */
     @Test
     void shouldUndoSideBySide() {
         // Given
@@ -80,7 +82,7 @@ class FaultScheduleTest {
         assertThat(done).containsExactly("host-kill strikes", "host-kill is undone");
     }
 
-    /** What took a while to strike is there for its whole time none the less. */
+    /** A fault lasts for its full planned duration even if injecting it took a long time. */
     @Test
     void shouldCountTheTimeFromWhenItIsThere() {
         // Given

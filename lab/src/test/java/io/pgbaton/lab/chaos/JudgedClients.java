@@ -12,7 +12,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Properties;
 
-/** Clients of the pool that append to lists, for a test in which the judge has the last word. */
+/**
+ * Test clients that append to lists through PgBouncer, and whose history is checked by {@link
+ * HistoryJudge} at the end.
+ */
 public final class JudgedClients implements AutoCloseable {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -33,7 +36,7 @@ public final class JudgedClients implements AutoCloseable {
         this.clients = new AppendClients(history, firstList);
     }
 
-    /** Makes their table. */
+    /** Creates the table that the clients use. */
     public static void prepare(Lab lab) throws SQLException {
         try (Connection connection = connect(lab)) {
             Lists.makeTable(connection);
@@ -41,9 +44,10 @@ public final class JudgedClients implements AutoCloseable {
     }
 
     /**
-     * Starts them; their table is there.
+     * Starts the clients. Their table must already exist.
      *
-     * @param turn how many had the table before them: each have lists of their own
+     * @param turn the number of client groups that used the table before; each group has its own
+     *     lists
      */
     public static JudgedClients start(Lab lab, int turn) {
         JudgedClients judged = new JudgedClients(lab, turn * LISTS);
@@ -52,12 +56,15 @@ public final class JudgedClients implements AutoCloseable {
         return judged;
     }
 
-    /** Each of them is answered again. */
+    /** Waits until every client receives responses again. */
     public void awaitService() {
         clients.awaitAnswers(ANSWERS, SOON);
     }
 
-    /** Ends them; whoever serves has all that they were told, in the order that they saw. */
+    /**
+     * Stops the clients, and asserts that the current primary has every acknowledged write, in the
+     * order that the clients observed.
+     */
     public HistoryJudgement judge() throws SQLException {
         clients.stop();
         try (Connection connection = connect(lab)) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code pgbaton check} on servers that pgbaton has never touched. */
+/** Tests {@code pgbaton check} on servers that pgbaton has never managed. */
 class CheckIT {
 
     private static final String SYNCHRONOUS = "synchronous_standby_names";
@@ -71,7 +71,8 @@ class CheckIT {
             String one = "host=10.77.0.1 user=postgres";
             String both = "host=10.77.0.1,10.77.0.3 port=5432,5433 user=postgres";
 
-            // When, Then: the only one that has all listens where nobody looks.
+            // When, Then: db3, the only standby with all commits, listens on a port that the check
+            // does not try.
             JsonNode unseen = servers.check(one, "--json").json();
             assertThat(unseen.path("loss").asText()).isEqualTo("unknown");
             assertThat(unseen.path("unknown").toString()).contains("db3 at 10.77.0.3");

@@ -13,10 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What a run of {@code pgbaton check} has said. */
+/** The exit status and output of one run of {@code pgbaton check}. */
 public record Checked(int status, String out, String err) {
 
-    /** Runs it, with this password in its environment. */
+    /**
+     * Runs {@code pgbaton check} with the password in PGPASSWORD, and asserts that the output does
+     * not contain it.
+     */
     public static Checked by(CommandJvm jvm, String password, String... words) {
         List<String> command = new ArrayList<>(jvm.words());
         command.add("check");
@@ -29,7 +32,7 @@ public record Checked(int status, String out, String err) {
         return checked;
     }
 
-    /** Runs any command, with these variables added and this text as its input. */
+    /** Runs a command with additional environment variables and the given standard input. */
     static Checked of(List<String> command, Map<String, String> environment, String input) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
@@ -48,12 +51,12 @@ public record Checked(int status, String out, String err) {
         }
     }
 
-    /** What it has said to people, in one line. */
+    /** Returns the standard output as a single line. */
     public String said() {
         return out.replaceAll("\\s+", " ");
     }
 
-    /** What it has said by {@code --json}. */
+    /** Parses the standard output of a run with {@code --json}. */
     public JsonNode json() {
         return Json.read(out, JsonNode.class);
     }

@@ -3,7 +3,10 @@ package io.pgbaton.lab.check;
 import io.pgbaton.lab.host.Commands;
 import java.nio.file.Path;
 
-/** Certificates, keys and revocation lists, in the formats that users make with openssl. */
+/**
+ * Creates certificates, keys and revocation lists with openssl, in the formats that users typically
+ * have.
+ */
 final class OpensslFiles {
 
     static final String PASSPHRASE = "sesame";
@@ -33,10 +36,10 @@ final class OpensslFiles {
     private OpensslFiles() {}
 
     /**
-     * The server's certificate has the common name 10.77.0.1, and the clients' are for the role
-     * {@code certified}.
+     * Creates the files in a directory and returns that directory. The server certificate has the
+     * common name 10.77.0.1, and the client certificates are for the role {@code certified}.
      *
-     * @param names the server's subject alternative names, as openssl takes them
+     * @param names the server's subject alternative names, in openssl's syntax
      */
     static Path create(Path directory, String names) {
         Commands.run("bash", "-c", SCRIPT, "-", directory.toString(), "subjectAltName=" + names);

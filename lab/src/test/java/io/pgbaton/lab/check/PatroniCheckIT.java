@@ -14,7 +14,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two Patroni nodes in strict mode, whose API has a private CA and wants client certificates. */
+/**
+ * Tests {@code pgbaton check} on two Patroni nodes in strict synchronous mode, whose REST API uses
+ * a private CA and requires client certificates.
+ */
 @Tag("long-check")
 class PatroniCheckIT {
 

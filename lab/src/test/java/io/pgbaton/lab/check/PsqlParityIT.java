@@ -27,7 +27,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The same parameters give psql and {@code pgbaton check} the same session, or neither any. */
+/**
+ * Tests that, given the same connection parameters, psql and {@code pgbaton check} either open
+ * equivalent sessions or both fail.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PsqlParityIT {
 
@@ -108,8 +111,12 @@ class PsqlParityIT {
     }
 
     /**
-     * @param variables beside PGHOST, PGUSER, PGDATABASE and PGPASSWORD, or in their place
-     * @param outcome role, database and transport; after a !, what the refusal must mention
+     * Connects with psql and with pgbaton's client, and compares the results.
+     *
+     * @param variables environment variables that add to or override PGHOST, PGUSER, PGDATABASE and
+     *     PGPASSWORD
+     * @param outcome the expected role, database and transport, or {@code !} followed by text that
+     *     the error must contain
      */
     @ParameterizedTest
     @CsvSource(
@@ -233,7 +240,9 @@ class PsqlParityIT {
         assertThat(checked.status()).isEqualTo(3);
     }
 
-    /** The role may not connect to database postgres, which is the check's own default. */
+    /**
+     * The role is not allowed to connect to the database postgres, which the check uses by default.
+     */
     @Test
     void shouldTakePsqlsOptionsPasswordPromptAndDefaultDatabase() {
         // Given
@@ -254,7 +263,10 @@ class PsqlParityIT {
         assertThat(checked.said()).as(checked.err()).startsWith("If 10.77.0.1 died now, db2 could");
     }
 
-    /** In the primary's network and in a mount namespace where only its socket exists. */
+    /**
+     * Returns a command prefix that runs a program in the primary's network namespace, and in a
+     * mount namespace whose only PostgreSQL socket is the primary's, in the given directory.
+     */
     private List<String> withSocketIn(String directory) {
         return command(
                 primary().inNetwork(),
@@ -286,7 +298,10 @@ class PsqlParityIT {
         return command;
     }
 
-    /** Logs in as the command does, without the cost of a JVM for each case. */
+    /**
+     * Connects the same way as {@code pgbaton check}, but in this JVM, to avoid starting one for
+     * each case.
+     */
     private static String connect(String conninfo, Map<String, String> environment) {
         TypedLogin login;
         try {

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.lab.host.Commands;
 import org.junit.jupiter.api.Test;
 
-/** A standby that streams, and would not serve clients as the primary does. */
+/**
+ * Tests that {@code pgbaton check} reports a streaming standby that is configured differently, and
+ * so would not serve clients as the primary does.
+ */
 class StandbyComparisonIT {
 
     private static final String SUPERUSER = "host=10.77.0.1 user=postgres";

@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One of the {@link Strangers}, with its host: that ends with this JVM at the latest. */
+/**
+ * One PostgreSQL server created by {@link Strangers}, with its simulated host. The host terminates
+ * when this JVM exits, if not before.
+ */
 final class Stranger {
 
     static final String NETWORK = "10.77.0.";
@@ -103,7 +106,7 @@ final class Stranger {
         return log;
     }
 
-    /** One of PostgreSQL's programs, on this host and as its user. */
+    /** Runs a PostgreSQL program on this host as the user postgres, and returns its output. */
     String run(String program, String... words) {
         List<String> command =
                 new ArrayList<>(
@@ -123,7 +126,7 @@ final class Stranger {
         return Commands.run(command.toArray(String[]::new)).strip();
     }
 
-    /** The words that run a command in this host's network, as root. */
+    /** Returns a command prefix that runs a program as root in this host's network namespace. */
     List<String> inNetwork() {
         return List.of("nsenter", namespace("net", "net"));
     }
@@ -147,7 +150,7 @@ final class Stranger {
         run("pg_ctl", "start", "-D", data(), "-l", log.toString());
     }
 
-    /** As the superuser, each in a transaction of its own; returns what they print. */
+    /** Runs each statement as the superuser in its own transaction, and returns the output. */
     String sql(String... statements) {
         List<String> words =
                 new ArrayList<>(
@@ -173,7 +176,7 @@ final class Stranger {
         }
     }
 
-    /** Returns once new sessions have it. */
+    /** Changes a setting, and waits until new sessions see the new value. */
     void set(String setting, String value) {
         sql(
                 "alter system set %s = %s".formatted(setting, Sql.literal(value)),
@@ -188,7 +191,7 @@ final class Stranger {
                 () -> sql("select " + condition).equals("t"));
     }
 
-    /** Adds lines to a file of its data directory. */
+    /** Appends lines to a file in the server's data directory. */
     void append(String name, String... lines) {
         try {
             Files.write(file("data").resolve(name), List.of(lines), StandardOpenOption.APPEND);
@@ -197,7 +200,7 @@ final class Stranger {
         }
     }
 
-    /** Ends all on its host at once; returns when that is gone. */
+    /** Kills all processes on this host, and waits until the host has terminated. */
     void kill() {
         host.children().forEach(ProcessHandle::destroyForcibly);
         host.onExit().join();

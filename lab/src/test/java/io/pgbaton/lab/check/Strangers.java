@@ -12,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Servers as people have them: made by initdb and pg_basebackup, with PostgreSQL's own defaults,
- * and each in a network of its own, so that it connects from the address that it listens at.
+ * Creates typical PostgreSQL servers that pgbaton does not manage, using initdb, pg_basebackup and
+ * PostgreSQL's default settings. Each server has its own network namespace, so its outgoing
+ * connections come from the address on which it listens.
  */
 final class Strangers implements AutoCloseable {
 
@@ -25,7 +26,10 @@ final class Strangers implements AutoCloseable {
     private final List<Stranger> servers = new ArrayList<>();
     private final int major;
 
-    /** Skips the test where this machine cannot have them. */
+    /**
+     * Returns a factory for servers of the given major version. Skips the test if that version is
+     * not installed, or if the tests do not run in their own network namespace.
+     */
     static Strangers of(int major) {
         assumeTrue(
                 "own".equals(System.getenv("PGBATON_NETWORK")),
@@ -44,8 +48,8 @@ final class Strangers implements AutoCloseable {
     }
 
     /**
-     * With the roles {@code postgres}, {@code repl}, {@code watcher} of pg_monitor, and {@code
-     * app}.
+     * Starts a primary with the roles {@code postgres}, {@code repl}, {@code watcher} (a member of
+     * pg_monitor) and {@code app}.
      */
     Stranger primary(String... settings) {
         Stranger server = host();
@@ -62,7 +66,7 @@ final class Strangers implements AutoCloseable {
                 "unix_socket_directories = '.'",
                 "fsync = off",
                 "autovacuum = off");
-        // Each base backup ends with a checkpoint, which would remove what a standby needs.
+        // Each base backup ends with a checkpoint, which would remove WAL that a standby needs.
         server.append("postgresql.conf", "wal_keep_size = 256MB");
         server.append("postgresql.conf", settings);
         server.append(
@@ -79,7 +83,7 @@ final class Strangers implements AutoCloseable {
         return server;
     }
 
-    /** One that streams, under its name. */
+    /** Starts a standby, and waits until it streams with its name as application_name. */
     Stranger standby(Stranger upstream, String... settings) {
         Stranger server = host();
         server.run(
@@ -104,14 +108,14 @@ final class Strangers implements AutoCloseable {
                 .formatted(upstream.address(), Sql.conninfoValue(PASSWORD), standby);
     }
 
-    /** A host on which nothing runs yet. */
+    /** Creates a host on which no server is running yet. */
     Stranger host() {
         Stranger server = new Stranger(servers.size() + 1, major, run, BRIDGE);
         servers.add(server);
         return server;
     }
 
-    /** Runs {@code pgbaton check} with these words, and the password in its environment. */
+    /** Runs {@code pgbaton check} with the given arguments, and with the password in PGPASSWORD. */
     Checked check(String... words) {
         return Checked.by(jvm(), PASSWORD, words);
     }

@@ -34,7 +34,10 @@ class SmallClusterTest {
         assertThat(spec.pools()).isEmpty();
     }
 
-    /** The lab's own are pg1 to pg4, and all of them share one folder. */
+    /**
+     * Node names must be unique, because all clusters share one run directory. The lab's main
+     * cluster uses pg1 to pg4.
+     */
     @Test
     void shouldHaveNodesThatNoOtherClusterHas() {
         // When

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What was not counted is not told as none. */
+/**
+ * Tests the benchmark's output, in particular that lost writes are not reported as zero when they
+ * could not be counted.
+ */
 class BenchResultsTest {
     private static final LabPlan PLAN =
             new LabPlan(3, 3, false, true, true, Set.of(), List.of(), 0, false, Map.of());

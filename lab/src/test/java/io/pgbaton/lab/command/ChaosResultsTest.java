@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a person and a program are told of the same run. */
+/** Tests the table and the JSON that report a chaos run. */
 class ChaosResultsTest {
     private static final ChaosReport REPORT =
             new ChaosReport(

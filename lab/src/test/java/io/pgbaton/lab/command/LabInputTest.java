@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** What is asked for in vain is told before any server starts. */
+/** Tests that invalid options are rejected before any server starts. */
 class LabInputTest {
 
     @TempDir Path folder;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/** What the manual tells people to type in a clone. */
+/** Tests that the {@code ./pgbaton} commands and options shown in the documentation exist. */
 class ManualLabTest {
 
     static Stream<ManualPages.Command> commands() {
@@ -28,7 +28,7 @@ class ManualLabTest {
         // Given
         String script = Files.readString(Path.of("../pgbaton"));
 
-        // Then: its help has it
+        // Then: the script's help lists the command
         Pattern told = Pattern.compile("(?m)^  (\\S.* \\| )?" + command.words().getFirst() + " ");
         assertThat(told.matcher(script).find()).as(command.toString()).isTrue();
     }

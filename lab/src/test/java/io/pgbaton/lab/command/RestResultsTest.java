@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a person and a program are told of a lab at rest. */
+/** Tests the table and the JSON that report the resource usage of an idle lab. */
 class RestResultsTest {
     private static final LabPlan PLAN =
             new LabPlan(3, 3, false, true, true, Set.of(), List.of(), 0, false, Map.of());

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Every server is declared by name, and every connection verifies that name by TLS. The nodes'
- * certificates contain no IP address.
+ * Tests failover and switchover during DNS outages. Every server is declared by host name, and
+ * every connection verifies that name with TLS. The nodes' certificates contain no IP address.
  */
 @Tag("long-dns")
 class DnsOutageIT {

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** PgBouncer reaches pgpool-II by name, and pgpool-II reaches the nodes by name. */
+/**
+ * Tests a DNS outage in which PgBouncer connects to pgpool-II by host name, and pgpool-II connects
+ * to the nodes by host name.
+ */
 @Tag("long-dns")
 class DnsPgpoolIT {
     @RegisterExtension

@@ -16,18 +16,24 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 
-/** What the DNS tests wait for in a lab whose servers are declared by name. */
+/** Helper methods for the DNS tests, for a lab whose servers are declared by host name. */
 record NamedCluster(AdoptedLab cluster) {
     static final Duration SOON = Duration.ofSeconds(60);
 
-    /** Waits until each node has a route to each other one, and the standbys use theirs. */
+    /**
+     * Waits until an IP address is recorded for each pair of nodes, and the standbys connect to the
+     * primary at the recorded address.
+     */
     void awaitRoutes() {
         cluster.lab().nodes().forEach(node -> awaitRoutesTo(node.name(), node.address()));
         String primary = cluster.topology().primary();
         awaitFollowedAt(primary, cluster.lab().node(primary).address());
     }
 
-    /** Waits until each other node has a route to a node. */
+    /**
+     * Waits until {@code address} is recorded as every other node's route to {@code target}, and is
+     * in the pools' hosts file.
+     */
     void awaitRoutesTo(String target, String address) {
         Await.until(
                 () -> "routes to %s at %s: %s".formatted(target, address, identities().routes()),

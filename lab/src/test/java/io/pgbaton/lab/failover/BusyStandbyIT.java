@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A report on a standby holds up its replay, for as long as it likes; the primary dies. */
+/** Tests a failover while a long-running query on a standby blocks WAL replay indefinitely. */
 class BusyStandbyIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The whole thing on real servers: clients write through PgBouncer while hosts die. */
+/**
+ * End-to-end failover tests on real servers: clients write through PgBouncer while hosts are
+ * killed.
+ */
 class FailoverIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -84,7 +87,7 @@ class FailoverIT {
         await().atMost(SOON).untilAsserted(() -> assertThat(ADOPTED.etcd().get(key)).isPresent());
     }
 
-    /** I14: no fenced primary that nobody comes back for [H1]. */
+    /** Tests I14: a fenced primary is never left fenced indefinitely [H1]. */
     @Test
     void shouldTakeTheOldPrimaryBackWhenAFalseAlarmMeetsALostVoter() {
         // Given
@@ -132,7 +135,7 @@ class FailoverIT {
         }
     }
 
-    /** Kills one more host, right before the primary's. */
+    /** Kills an additional host immediately before the primary's host. */
     private record KillBefore(String host) implements FailoverDrill.Listener {
 
         @Override
@@ -141,7 +144,7 @@ class FailoverIT {
         }
     }
 
-    /** Kills one more host, right after the primary's. */
+    /** Kills an additional host immediately after the primary's host. */
     private record KillToo(String host) implements FailoverDrill.Listener {
 
         @Override

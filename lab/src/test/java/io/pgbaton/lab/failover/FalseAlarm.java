@@ -5,8 +5,9 @@ import io.pgbaton.lab.server.PostgresServer;
 import java.util.List;
 
 /**
- * A primary that lives and looks dead, while a voter is lost to the deciders alone: it is convicted
- * and fenced, and then too few can be revoked to promote anybody [H1].
+ * Simulates a running primary that appears to be down, while only the coordinators cannot reach one
+ * voter. The primary is declared failed and is fenced, but too few voters can be revoked to promote
+ * a standby [H1].
  */
 final class FalseAlarm {
 
@@ -19,7 +20,9 @@ final class FalseAlarm {
     private final List<String> standbys;
 
     /**
-     * @param primary who takes the writes now
+     * Creates the scenario without starting it.
+     *
+     * @param primary the name of the current primary
      */
     FalseAlarm(Lab lab, String primary) {
         this.lab = lab;
@@ -31,20 +34,23 @@ final class FalseAlarm {
                         .toList();
     }
 
-    /** A majority of vantages and all standbys lose the primary; the deciders lose one standby. */
+    /**
+     * Disconnects the primary from a majority of the vantages and from all standbys, and
+     * disconnects one standby from the coordinators.
+     */
     void raise() {
         DECIDERS.forEach(decider -> lab.cutBetween(decider, standbys.getLast()));
         standbys.forEach(standby -> lab.cutBetween(standby, primary));
         BLIND.forEach(monitor -> lab.cutBetween(monitor, primary));
     }
 
-    /** The primary is seen by all again; the one standby stays lost. */
+    /** Reconnects the primary. The coordinators still cannot reach the one standby. */
     void turnOutFalse() {
         BLIND.forEach(monitor -> lab.healBetween(monitor, primary));
         standbys.forEach(standby -> lab.healBetween(standby, primary));
     }
 
-    /** The lost standby is back. */
+    /** Reconnects the standby to the coordinators. */
     void end() {
         DECIDERS.forEach(decider -> lab.healBetween(decider, standbys.getLast()));
     }

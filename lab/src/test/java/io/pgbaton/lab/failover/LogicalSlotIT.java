@@ -18,7 +18,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A consumer of changes finds its slot, and each change, on whoever is primary. */
+/**
+ * Tests that a logical decoding consumer finds its replication slot, and every change, on the new
+ * primary after each failover.
+ */
 class LogicalSlotIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -52,7 +55,7 @@ class LogicalSlotIT {
         assertThat(seen).containsExactlyInAnyOrder(0, 1, 2);
     }
 
-    /** The other classes of this lab have no consumer. */
+    /** Drops the slot, because the other test classes that share this lab do not consume it. */
     @AfterEach
     void goOnWithoutConsumer() {
         primary()
@@ -83,7 +86,10 @@ class LogicalSlotIT {
         primary().asSuperuser(statement);
     }
 
-    /** A slot is taken over only once its consumer has moved on from where it was made. */
+    /**
+     * Consumes changes, and returns whether every standby has the slot. A slot is synchronized only
+     * after its consumer has advanced past the position at which it was created.
+     */
     private static boolean synced(String primary, Set<Integer> seen) {
         consume(seen);
         return CLUSTER.lab().nodes().stream()
@@ -104,7 +110,7 @@ class LogicalSlotIT {
         }
     }
 
-    /** As the role with which consumers log in: it replicates. */
+    /** Reads the slot's changes as the replication role, as a real consumer would. */
     private static void consume(Set<Integer> seen) {
         try (Connection connection = primary().connect(Role.REPLICATION, "postgres");
                 Statement take = connection.createStatement();

@@ -44,9 +44,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * I10: the decider dies, or hangs for longer than its lease, on the boundary of each phase of the
- * journal, while clients write. A successor ends what was begun; a decider that hung and goes on
- * does no harm.
+ * Tests I10: while clients write, the decider is killed, or frozen for longer than its lease, at
+ * each phase boundary of the journal. A successor must finish the recovery, and a frozen decider
+ * must do no harm when it resumes.
  */
 class PhaseBoundaryIT {
 
@@ -80,7 +80,10 @@ class PhaseBoundaryIT {
         starting.handle((started, failure) -> failure).join();
     }
 
-    /** A case that failed may leave a decider hanging, and another that is being started. */
+    /**
+     * Cleans up after a failed test, which may leave one coordinator frozen and another still
+     * starting.
+     */
     @AfterEach
     void letGoOn() {
         if (!mended) {
@@ -90,7 +93,7 @@ class PhaseBoundaryIT {
         trigger.disarm();
     }
 
-    /** Before the new primary takes writes, and after it. */
+    /** Returns one phase boundary before the new primary accepts writes, and one after. */
     static Stream<Arguments> aroundThePromotion() {
         return Stream.of(
                 Arguments.of(RecoveryPhase.PROMOTING, ProcessFault.FROZEN),
@@ -181,7 +184,7 @@ class PhaseBoundaryIT {
     }
 
     /**
-     * A switchover by order takes the journal's steps, too; nothing fails, and no client notices.
+     * A requested switchover goes through the same journal phases, and no client statement fails.
      */
     @Test
     void shouldMoveTheRoleOnRequestWithoutAFailedStatement() {
@@ -210,8 +213,9 @@ class PhaseBoundaryIT {
     }
 
     /**
-     * The coordinator that was killed before is up by now, the one that was killed now is started:
-     * two are enough for the next case. One that was frozen lives, so nobody is waited for.
+     * Repairs the lab after a test. If a coordinator was killed, waits for the one killed in the
+     * previous test and starts this one in the background; two coordinators are enough for the next
+     * test. A coordinator that was only frozen needs no restart.
      */
     private void mend(ProcessFault fault, Runnable rest) {
         rest.run();
@@ -228,7 +232,10 @@ class PhaseBoundaryIT {
         return ADOPTED.topology();
     }
 
-    /** Lets the frozen one go on once the others have ended its recovery, and watches it. */
+    /**
+     * Resumes the frozen coordinator after the others have finished its recovery, and checks that
+     * it does no harm.
+     */
     private static final class Thaw implements FailoverDrill.Listener {
         private final ProcessFault fault;
         private Map<String, Promise> promises = Map.of();

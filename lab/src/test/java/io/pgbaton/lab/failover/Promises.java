@@ -12,7 +12,7 @@ import java.sql.Statement;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The promises of the nodes that answer, from their own files. */
+/** Reads the promise of each reachable node from that node's configuration files. */
 final class Promises {
 
     private Promises() {}
@@ -25,7 +25,7 @@ final class Promises {
                     ResultSet row = statement.executeQuery(FileSettings.query(Promise.SETTING))) {
                 promises.put(node.name(), Promise.parse(row.next() ? row.getString(1) : null));
             } catch (SQLException e) {
-                // A dead node has its promise still, but nobody can break it there.
+                // A node that is down keeps its promise, which cannot be violated while it is down.
             }
         }
         return promises;

@@ -37,7 +37,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Two of three etcd members die: nothing is decided, nothing is demoted, and status says so. */
+/**
+ * Tests the loss of two of three etcd members: no failover starts, the primary is not demoted, and
+ * {@code pgbaton status} reports the lost quorum.
+ */
 class QuorumLossIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -107,7 +110,8 @@ class QuorumLossIT {
     }
 
     /**
-     * The primary dies while nobody can decide, and stays dead for longer than any verdict needs.
+     * Takes etcd's quorum away before the primary is killed, and restores it only after the primary
+     * has been down for longer than failure detection takes.
      */
     private static final class DeadUnwatched implements FailoverDrill.Listener {
         private static final Duration LONG = Duration.ofSeconds(4);

@@ -19,7 +19,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What somebody took away from a node while all was well is told before it is needed. */
+/**
+ * Tests that a configuration change that would break a failover is reported while the cluster is
+ * still healthy.
+ */
 class ReadinessIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -28,7 +31,10 @@ class ReadinessIT {
 
     private static final ReadinessView VIEW = new ReadinessView(CLUSTER);
 
-    /** Of the old primary, too: it is to follow, and reads some settings only when it starts. */
+    /**
+     * The primary is checked too: it becomes a standby after a failover, and reads some settings
+     * only at startup.
+     */
     @Test
     void shouldTellWhatAFailoverWouldBreakAt() {
         // Given
@@ -68,7 +74,7 @@ class ReadinessIT {
         assertThat(VIEW.dryRun(unfollowed)).contains(unfollowed);
     }
 
-    /** The control role has a statement_timeout of its own, which must not hide the server's. */
+    /** The control role has its own statement_timeout, which must not hide the server's setting. */
     @Test
     void shouldReportHowAStandbyDiffersFromThePrimaryUntilThatIsDeclared() {
         // Given
@@ -146,7 +152,7 @@ class ReadinessIT {
         Health.await(CLUSTER.lab());
     }
 
-    /** Whether a slot of pgbaton's is. */
+    /** Returns whether the primary has a replication slot whose WAL has been removed. */
     private static boolean lost(PostgresServer primary) {
         try (Connection connection = primary.connect(Role.CONTROL, "postgres");
                 Statement ask = connection.createStatement();

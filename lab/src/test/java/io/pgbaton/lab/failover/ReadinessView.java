@@ -11,7 +11,10 @@ import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
 import java.util.List;
 
-/** What an operator sees of the readiness of a lab's cluster. */
+/**
+ * Reads the failover readiness of a lab's cluster as an operator sees it: in dry runs, the status
+ * and alerts.
+ */
 record ReadinessView(SharedLab cluster) {
 
     static final Duration SOON = Duration.ofSeconds(60);
@@ -28,17 +31,17 @@ record ReadinessView(SharedLab cluster) {
                 .toList();
     }
 
-    /** The path of a file in a node's data directory. */
+    /** Returns the path of a file in a node's data directory. */
     String data(String node, String file) {
         return cluster.lab().run().of(node).resolve("data").resolve(file).toString();
     }
 
-    /** What the dry run of a switchover prints, which has to pass. */
+    /** Returns the output of a switchover dry run, which must succeed. */
     String dryRun(String to) {
         return LabAdoption.cli(cluster.lab(), "switchover", "--dry-run", "--to", to);
     }
 
-    /** What it prints where it fails. */
+    /** Returns the output of a switchover dry run that fails, or "not refused" if it succeeds. */
     String refusal(String to) {
         try {
             dryRun(to);
@@ -48,7 +51,7 @@ record ReadinessView(SharedLab cluster) {
         }
     }
 
-    /** What {@code pgbaton status} prints, in one line, whatever its exit status. */
+    /** Returns the output of {@code pgbaton status} as one line, regardless of the exit status. */
     String status() {
         try {
             return LabAdoption.cli(cluster.lab(), "status").replaceAll("\\s+", " ");
@@ -57,7 +60,7 @@ record ReadinessView(SharedLab cluster) {
         }
     }
 
-    /** The text of the alert not-ready; empty while it is not firing. */
+    /** Returns the text of the not-ready alert, or an empty string if it is not firing. */
     String alert() {
         return cluster.etcd()
                 .get(Key.alert(LabClusterFile.CLUSTER, "not-ready", LabClusterFile.CLUSTER))

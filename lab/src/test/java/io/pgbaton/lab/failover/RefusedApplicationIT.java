@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The primary refuses the application's logins through the pool, and accepts pgbaton's own. */
+/**
+ * Tests the alerts for a primary that rejects the application's logins through the pool, while it
+ * still accepts pgbaton's own.
+ */
 @Tag("long-recovery")
 class RefusedApplicationIT {
 
@@ -55,7 +58,10 @@ class RefusedApplicationIT {
                 "the application to be served", ReadinessView.SOON, RefusedApplicationIT::served);
     }
 
-    /** No catalog that pgbaton may read shows this; the pool's attempts do. */
+    /**
+     * The catalogs that pgbaton may read do not reveal an outdated password; only the pool's failed
+     * logins do.
+     */
     @Test
     void shouldRaiseAnAlertWhenThePoolHasAnOldPassword() {
         // Given

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Streams outlive a change that makes the replication role's next login fail. */
+/**
+ * Tests that pgbaton detects changes that would make the replication role's next login fail.
+ * Existing replication connections survive such changes and hide them.
+ */
 class ReplicationLoginIT {
 
     private static final String ROLE = Role.REPLICATION.user();
@@ -114,7 +117,7 @@ class ReplicationLoginIT {
         }
     }
 
-    /** As in a cluster whose grants.sql is that of an earlier release. */
+    /** Simulates a cluster that was set up with the grants.sql of an earlier release. */
     @Test
     @Tag("long-recovery")
     void shouldSayThatTheLoginIsUntestedWithoutTheFunction() {
@@ -162,7 +165,7 @@ class ReplicationLoginIT {
                 .orElse("");
     }
 
-    /** The process ids of the standbys' WAL senders. */
+    /** Returns the process IDs of the primary's WAL senders. */
     private static String streams() throws SQLException {
         return ask(
                 "SELECT array_agg(pid ORDER BY pid) FROM pg_stat_replication WHERE state = 'streaming'");

@@ -44,8 +44,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Standbys that take encrypted connections only, and what is said where a certificate is bad;
- * services that speak HTTPS and ask for a token.
+ * Tests standbys that accept only TLS connections, the error messages for invalid certificates, and
+ * services that use HTTPS and require a token.
  */
 class TlsIT {
 
@@ -146,7 +146,10 @@ class TlsIT {
                 .containsExactlyInAnyOrder("primary", "standby", "standby");
     }
 
-    /** Without Kafka the coordinator hears of the dead primary from the monitors alone. */
+    /**
+     * Kafka is killed, so the coordinator learns of the primary's failure only directly from the
+     * health-monitors.
+     */
     @Test
     void shouldFailOverAndTakeTheOldPrimaryBackWithCertificatesThatWereReplaced() {
         // Given
@@ -184,7 +187,10 @@ class TlsIT {
         present(Set.of(standby().address()), Duration.ofDays(30));
     }
 
-    /** The postmaster reads it before it takes the next connection. */
+    /**
+     * Issues a new certificate to the standby and reloads it. The postmaster reads the certificate
+     * before it accepts the next connection.
+     */
     private static void present(Set<String> names, Duration life) {
         certificates().issue(standby().name(), names, life);
         standby().asSuperuser("SELECT pg_reload_conf()");

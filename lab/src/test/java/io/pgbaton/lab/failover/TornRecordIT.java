@@ -13,14 +13,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A primary that writes much dies in the midst of a record: it flushes whole pages of its log as
- * they are filled, so that all standbys have the beginning of that record and none its end.
+ * Tests a failover after a busy primary dies in the middle of a WAL record. The primary flushes WAL
+ * pages as they fill, so all standbys have the beginning of the record and none has its end.
  */
 class TornRecordIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** Records of several pages, one after the other, and no commit; less than a segment. */
+    /**
+     * Writes a series of WAL records that each span several pages, without committing. The total
+     * stays below one segment.
+     */
     private static final String MUCH =
             """
             DO $$ BEGIN
@@ -56,7 +59,7 @@ class TornRecordIT {
                 Statement much = connection.createStatement()) {
             much.execute(MUCH);
         } catch (SQLException e) {
-            // As it has to be: its host was killed.
+            // Expected: the primary's host was killed.
         }
     }
 

@@ -22,13 +22,13 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Java agent for coordinators: kills or freezes its own process on the very boundary of a phase,
- * when etcd has taken the journal's transaction and no line of the coordinator has run since. It
- * stands in the place of a signal from outside, which would hit somewhere near.
+ * A Java agent that kills or freezes a coordinator exactly at a phase boundary: after etcd has
+ * committed the journal's transaction, and before any more coordinator code runs. A signal sent
+ * from outside could not be timed this precisely.
  */
 public final class BoundaryAgent {
 
-    /** A major upgrade does not say in whose term it came so far. */
+    /** Used for major upgrades, whose record in etcd does not contain the decider's token. */
     private static final long NO_TOKEN = 0;
 
     private static @Nullable BoundaryTrigger trigger;
@@ -36,7 +36,7 @@ public final class BoundaryAgent {
 
     private BoundaryAgent() {}
 
-    /** The option that puts this agent into a JVM; its jar is made in that folder. */
+    /** Creates the agent's jar in the given directory, and returns the JVM option that loads it. */
     public static String option(Path folder, BoundaryTrigger trigger) {
         Path jar = folder.resolve("boundary-agent.jar");
         Manifest manifest = new Manifest();
@@ -67,9 +67,9 @@ public final class BoundaryAgent {
     }
 
     /**
-     * Called by the JVM before the service's main method.
+     * Installs the agent. Called by the JVM before the service's main method.
      *
-     * @param folder the trigger's
+     * @param folder the directory of the {@link BoundaryTrigger}
      */
     public static void premain(String folder, Instrumentation instrumentation) {
         trigger = new BoundaryTrigger(Path.of(folder));
@@ -82,8 +82,9 @@ public final class BoundaryAgent {
     }
 
     /**
-     * Called at the end of {@code FencedKeys.commit}, on its thread. Of several clusters only the
-     * lab's own counts.
+     * Injects the armed fault if the changes reach its phase. Called at the end of {@code
+     * FencedKeys.commit}, on the same thread. Ignores the journals of all clusters except the lab's
+     * main cluster.
      */
     public static void committed(Change<?>[] changes) {
         for (Change<?> change : changes) {

@@ -9,23 +9,23 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
- * Between a test and the coordinators: a file that says "whoever journals this next suffers this
- * fault": a phase of a recovery, or a state of a major upgrade. It is claimed by renaming it, so
- * that it hits one process, once.
+ * A file through which a test requests a fault for the next coordinator that records a given
+ * recovery phase or major upgrade state. A coordinator claims the file by renaming it, so the fault
+ * affects exactly one process, once.
  *
- * @param folder where the file lies, which the test and the coordinators share
+ * @param folder the directory of the file, shared by the test and the coordinators
  */
 public record BoundaryTrigger(Path folder) {
 
     /**
-     * Who was hit.
+     * The coordinator that claimed the trigger.
      *
      * @param instance the coordinator's name
-     * @param token of the term that it was in
+     * @param token the token of its term as decider
      */
     public record Victim(String instance, long token) {}
 
-    /** Sets the trigger, in place of what there was. */
+    /** Arms the trigger, replacing any previous one. */
     public void arm(Enum<?> phase, ProcessFault fault) {
         disarm();
         try {
@@ -35,7 +35,7 @@ public record BoundaryTrigger(Path folder) {
         }
     }
 
-    /** Removes every trigger and every trace. */
+    /** Removes the trigger and the record of its victim. */
     public void disarm() {
         try (var files = Files.newDirectoryStream(folder)) {
             for (Path file : files) {
@@ -46,7 +46,7 @@ public record BoundaryTrigger(Path folder) {
         }
     }
 
-    /** Who was hit since it was armed, if anybody. */
+    /** Returns the coordinator that has claimed the trigger since it was armed, if any. */
     public Optional<Victim> victim() {
         try (var files = Files.newDirectoryStream(folder, "hit,*")) {
             for (Path file : files) {
@@ -59,7 +59,7 @@ public record BoundaryTrigger(Path folder) {
         }
     }
 
-    /** Whether the trigger was set and is the caller's now. */
+    /** Claims the trigger atomically, and returns whether it was armed for this phase and fault. */
     boolean claim(Enum<?> phase, ProcessFault fault, Victim self) {
         Path mine = folder.resolve("hit," + self.instance() + "," + self.token());
         try {

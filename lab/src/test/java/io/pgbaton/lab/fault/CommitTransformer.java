@@ -15,14 +15,15 @@ import java.security.ProtectionDomain;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@code FencedKeys.commit} tell {@link BoundaryAgent#committed} before it returns: then the
- * transaction is known to have been taken, also one whose answer was lost and that was read back.
+ * Instruments {@code FencedKeys.commit} to call {@link BoundaryAgent#committed} before it returns.
+ * At that point the transaction is known to be committed, even if its response was lost and the
+ * result had to be read back.
  */
 final class CommitTransformer implements ClassFileTransformer {
 
     private static final String KEYS = "io/pgbaton/coordinator/journal/FencedKeys";
 
-    /** The slot of its parameter, the changes. */
+    /** The local variable slot of the method's parameter, the array of changes. */
     private static final int CHANGES = 1;
 
     private static final MethodTypeDesc COMMITTED =

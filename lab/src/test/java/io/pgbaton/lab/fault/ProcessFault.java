@@ -1,10 +1,10 @@
 package io.pgbaton.lab.fault;
 
-/** What befalls a process, by the Linux signal that does it. */
+/** A fault that is injected into a process by a Linux signal. */
 public enum ProcessFault {
-    /** SIGKILL: it is gone. */
+    /** SIGKILL: the process terminates immediately. */
     KILLED(9),
-    /** SIGSTOP: every thread stands where it is until SIGCONT; connections stay open. */
+    /** SIGSTOP: all threads are suspended until SIGCONT; connections stay open. */
     FROZEN(19);
 
     private final int signal;

@@ -11,21 +11,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A process that stands still (SIGSTOP), as one does that is not scheduled; goes on when closed.
+ * A process that is suspended with SIGSTOP, as if it got no CPU time. Closing this object resumes
+ * it.
  *
- * @param pid its process id
+ * @param pid the process ID
  */
 public record StoppedProcess(long pid) implements AutoCloseable {
 
-    /** The number of SIGUSR2, by which the postmaster tells the startup process to promote. */
+    /**
+     * The number of SIGUSR2, which the postmaster sends to the startup process to request
+     * promotion.
+     */
     public static final int SIGUSR2 = 12;
 
     private static final Duration SOON = Duration.ofSeconds(30);
 
     /**
-     * Stops it; it stands when this returns.
+     * Sends SIGSTOP to a process, and waits until it is suspended.
      *
-     * @throws LabFailure when there is no such process
+     * @throws LabFailure if there is no such process
      */
     public static StoppedProcess of(long pid) {
         Commands.run("kill", "-STOP", Long.toString(pid));
@@ -34,15 +38,15 @@ public record StoppedProcess(long pid) implements AutoCloseable {
         return process;
     }
 
-    /** Whether this signal was sent to it and waits for it to run (proc_pid_status(5)). */
+    /** Returns whether the given signal is pending for the process (see proc_pid_status(5)). */
     public boolean hasPending(int signal) {
         return (Long.parseUnsignedLong(status("ShdPnd"), 16) >> (signal - 1) & 1) == 1;
     }
 
     /**
-     * Lets it run again, if it still is there: who is killed while it stands has ended.
+     * Resumes the process. Does nothing if it was killed while suspended.
      *
-     * @throws LabFailure when it is there and cannot be told
+     * @throws LabFailure if the process exists but cannot be signaled
      */
     @Override
     public void close() {

@@ -1,4 +1,7 @@
-/** Faults inside a process of the lab, at a line that a signal from outside would not hit. */
+/**
+ * Injects faults into lab processes at exact points in the code, which a signal from outside could
+ * not hit reliably.
+ */
 @NullMarked
 package io.pgbaton.lab.fault;
 

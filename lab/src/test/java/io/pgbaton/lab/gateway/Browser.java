@@ -18,7 +18,10 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
-/** Debian's Chromium, without a window; it fetches nothing but the pages it is sent to. */
+/**
+ * Drives Debian's Chromium in headless mode. Background networking is disabled, so it loads only
+ * the requested pages.
+ */
 final class Browser implements AutoCloseable {
 
     private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
@@ -30,7 +33,10 @@ final class Browser implements AutoCloseable {
         this.driver = driver;
     }
 
-    /** Skips the test where there is none: {@code ./pgbaton test} installs one. */
+    /**
+     * Starts the browser, or skips the test if chromedriver is missing. {@code ./pgbaton test}
+     * installs it.
+     */
     static Browser start() {
         Assumptions.assumeTrue(
                 Files.exists(DRIVER), "no chromedriver is installed; ./pgbaton test installs it");
@@ -66,7 +72,7 @@ final class Browser implements AutoCloseable {
         driver.manage().window().setSize(new Dimension(pixels, 900));
     }
 
-    /** Waits until an element says so. */
+    /** Waits until an element that matches the selector contains the text. */
     void await(String selector, String text) {
         new WebDriverWait(driver, PATIENCE)
                 .ignoring(StaleElementReferenceException.class)
@@ -82,12 +88,15 @@ final class Browser implements AutoCloseable {
         return driver.findElement(By.cssSelector(selector)).getText();
     }
 
-    /** What a script returns. */
+    /** Runs JavaScript in the page and returns its result. */
     Object run(String script) {
         return driver.executeScript(script);
     }
 
-    /** What the console says of the page's own mistakes, and of what its policy forbade. */
+    /**
+     * Returns the warnings and errors in the browser console, including content security policy
+     * violations.
+     */
     List<String> complaints() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())

@@ -33,7 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The gateway beside real servers, seen by curl's kind, by a browser, and by a receiver. */
+/**
+ * Tests the gateway with real servers, through an HTTP client, a browser and a webhook receiver.
+ */
 class GatewayIT {
 
     @RegisterExtension static final SharedLab LAB = new SharedLab();
@@ -54,7 +56,10 @@ class GatewayIT {
         assertThat(get("api/v1/clusters/none").statusCode()).isEqualTo(404);
     }
 
-    /** Each looks at its own moment, and pools may still be on their way. */
+    /**
+     * Asserts that the API agrees with {@code pgbaton status}. Callers must retry, because the two
+     * are sampled at different times and pools may still be changing.
+     */
     private void saysWhatStatusSays() throws IOException, InterruptedException {
         JsonNode status = Json.mapper().readTree(LabAdoption.cli(LAB.lab(), "status", "--json"));
         JsonNode answer = Json.mapper().readTree(get("api/v1/clusters/" + CLUSTER).body());
@@ -68,7 +73,7 @@ class GatewayIT {
                 .isEqualTo(status.get("nodes").findValuesAsText("state"));
     }
 
-    /** Its log is on disk there, but what it shows is old. */
+    /** A standby with paused replay still flushes WAL, but its queries return stale data. */
     @Test
     void shouldLeadReadsAwayFromAStandbyThatShowsOldData() {
         // Given
@@ -90,8 +95,8 @@ class GatewayIT {
     }
 
     /**
-     * HAProxy asks so, unless it is told otherwise, and goes by the status. A node's can change in
-     * between.
+     * HAProxy's health checks use OPTIONS by default, and evaluate the status code. The comparison
+     * is retried, because a node's status can change between the two requests.
      */
     @ParameterizedTest
     @ValueSource(
@@ -190,7 +195,10 @@ class GatewayIT {
         }
     }
 
-    /** Nobody can be elected to tell it, and nothing can be stored. */
+    /**
+     * Without etcd's quorum, no gateway can be elected to send the alert, and the alert cannot be
+     * stored.
+     */
     @Test
     void shouldTellAReceiverThatEtcdIsAway() throws Exception {
         try (WebhookReceiver inbox = new WebhookReceiver()) {

@@ -37,7 +37,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Debian's Prometheus and Alertmanager beside real servers. */
+/**
+ * Tests the alert rules and dashboards with Debian's Prometheus and Alertmanager, against real
+ * servers.
+ */
 class MonitoringIT {
 
     @RegisterExtension static final SharedLab LAB = new SharedLab();
@@ -81,7 +84,10 @@ class MonitoringIT {
         }
     }
 
-    /** Without the times that they wait, and with limits that are reached in a test. */
+    /**
+     * Removes the rules' {@code for} delays and lowers their thresholds, so that they fire during a
+     * test.
+     */
     @Test
     void shouldFireEachRuleWhenItsSubjectBreaks() throws Exception {
         // Given
@@ -111,7 +117,7 @@ class MonitoringIT {
                             .map(PostgresServer::name)
                             .filter(node -> !node.equals(next))
                             .toList();
-            // One that is being rejoined would be started again.
+            // Wait for the rejoin first; otherwise it would restart the node that is killed next.
             await().atMost(SOON).until(() -> LAB.topology().rule().voters().containsAll(others));
             others.forEach(lab::kill);
             awaitFiring("PgbatonFailoverNotPossible");
@@ -133,7 +139,7 @@ class MonitoringIT {
         }
     }
 
-    /** The newest one has failed, and the one before went well. */
+    /** Records in etcd that the latest backup failed and the previous one succeeded. */
     private static void aBackupWasTaken(Lab lab) {
         BackupRun run = BackupRun.ask("r", "a test", Instant.now()).begun(Instant.now());
         Key<BackupRun> newest = BackupKeys.run(LabClusterFile.CLUSTER, RunKind.BACKUP);
@@ -236,7 +242,7 @@ class MonitoringIT {
                         .formatted(rules));
     }
 
-    /** Of all panels, for the lab's cluster. */
+    /** Returns the queries of all dashboard panels, with the lab's cluster name filled in. */
     private static List<String> queries() throws IOException {
         List<String> queries = new ArrayList<>();
         try (Stream<Path> files = Files.list(FILES.resolve("dashboards"))) {

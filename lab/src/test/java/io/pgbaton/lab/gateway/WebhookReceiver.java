@@ -10,7 +10,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A receiver of webhooks that keeps what it accepted. */
+/** A webhook receiver that records the messages that it accepts and rejects. */
 final class WebhookReceiver implements AutoCloseable {
 
     private final HttpServer server;
@@ -28,7 +28,7 @@ final class WebhookReceiver implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/alerts";
     }
 
-    /** Whether it accepts anything; it does not at first. */
+    /** Sets whether messages are accepted. Initially all are rejected. */
     void works(boolean now) {
         works = now;
     }
@@ -37,14 +37,14 @@ final class WebhookReceiver implements AutoCloseable {
         return refused;
     }
 
-    /** Type and alert of each accepted message. */
+    /** Returns the event type and alert name of each accepted message. */
     List<String> accepted() {
         return accepted.stream()
                 .map(m -> m.get("type").asText() + " " + m.at("/data/alert").asText())
                 .toList();
     }
 
-    /** Those of one alert: others may stand as well. */
+    /** Returns the accepted messages for one alert; other alerts may be firing too. */
     List<String> accepted(String alert) {
         return accepted().stream().filter(message -> message.endsWith(" " + alert)).toList();
     }

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the tests of addresses do to a lab's cluster, and wait for. */
+/** Helper methods for the tests that change node addresses in a lab's cluster. */
 record AddressLab(AdoptedLab cluster) {
 
     static final Duration SOON = Duration.ofSeconds(90);

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Addresses that change their meaning without an {@code apply}, and nodes that really move. */
+/**
+ * Tests addresses that start pointing to another server without an {@code apply}, and nodes that
+ * really move to a new address.
+ */
 @Tag("long-recovery")
 class ChangedAddressIT {
 
@@ -45,7 +48,10 @@ class ChangedAddressIT {
         addresses.awaitAllIdentified();
     }
 
-    /** PgBouncer resolves the name on its own, so no configurator may be needed to stop it. */
+    /**
+     * PgBouncer resolves the name itself, so it must reject the copy even when no configurator is
+     * running.
+     */
     @Test
     void I16_shouldCommitNothingOnACopyThatThePrimarysNameResolvesTo() throws IOException {
         // Given
@@ -178,7 +184,7 @@ class ChangedAddressIT {
         String standby = CLUSTER.topology().rule().voters().first();
         String home = lab.node(standby).address();
 
-        // When: it is started by node prepare
+        // When: the standby is started at the new address by node prepare
         listenAt(standby, MOVED);
         lab.restart(standby);
         Await.until("the moved standby", AddressLab.SOON, () -> acceptsConnections(MOVED));
@@ -188,7 +194,7 @@ class ChangedAddressIT {
         assertThat(moved).contains("started by pgbaton node prepare");
         addresses.awaitIdentified(standby, MOVED, MOVED);
 
-        // When: it is started by hand, and streams
+        // When: the standby is started manually at its old address, and streams
         listenAt(standby, home);
         lab.start(standby);
         Health.await(lab);
@@ -201,7 +207,7 @@ class ChangedAddressIT {
 
     @Test
     void shouldNeedAnOverrideForAMoveThatCannotBeProved() {
-        // Given: back from another address, started by hand, and following nobody
+        // Given: a standby back from another address, started manually, and with no upstream
         Lab lab = CLUSTER.lab();
         String standby = CLUSTER.topology().rule().voters().first();
         String file = addresses.fileWith(standby, lab.node(standby).address());
@@ -230,7 +236,7 @@ class ChangedAddressIT {
                 .containsPattern(standby + " .* ann +moved by hand");
     }
 
-    /** Stops a node, and makes it listen at an address when it starts again. */
+    /** Stops a node, and configures it to listen on the given address after its next start. */
     private static void listenAt(String node, String address) {
         CLUSTER.lab().stop(node);
         append(node, "postgresql.conf", "listen_addresses = '" + address + "'");

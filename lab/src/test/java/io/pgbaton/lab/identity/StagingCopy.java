@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A copy of a node, as people keep for staging: a base backup with the same system identifier,
- * markers, promise and passwords. It runs outside the lab's hosts, until it is closed.
+ * A copy of a node, such as one kept for staging: a base backup with the same system identifier,
+ * markers, promise and passwords. The copy runs outside the lab's hosts until it is closed.
  */
 public final class StagingCopy implements AutoCloseable {
 
-    /** An address that no host of the lab has. */
+    /** An address that no lab host uses. */
     public static final String ADDRESS = "127.0.0.19";
 
     private final Lab lab;
@@ -65,7 +65,10 @@ public final class StagingCopy implements AutoCloseable {
         return this;
     }
 
-    /** Returns what pgbaton or a client would change on the copy: its settings and its rows. */
+    /**
+     * Returns a snapshot of the settings and rows that pgbaton or a client would change on the
+     * copy.
+     */
     public String state() {
         return run(
                         "psql",

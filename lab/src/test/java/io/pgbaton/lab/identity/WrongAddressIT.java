@@ -9,7 +9,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A wrong address in the cluster file neither stops writes nor sends them to a copy. */
+/**
+ * Tests that a wrong address in the cluster file neither stops writes nor sends them to a copy of
+ * the node.
+ */
 class WrongAddressIT {
 
     @RegisterExtension static final SharedLab CLUSTER = new SharedLab();

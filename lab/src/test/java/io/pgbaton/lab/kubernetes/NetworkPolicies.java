@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Who may talk to whom in one namespace, by its NetworkPolicies. */
+/**
+ * Evaluates the NetworkPolicies of one namespace to determine which pods may connect to each other.
+ */
 record NetworkPolicies(List<JsonNode> policies) {
 
-    /** Of all that an overlay makes. */
+    /** Returns the policies among the objects that an overlay generates. */
     static NetworkPolicies of(List<JsonNode> objects) {
         return new NetworkPolicies(
                 objects.stream()
@@ -16,7 +18,10 @@ record NetworkPolicies(List<JsonNode> policies) {
                         .toList());
     }
 
-    /** Whether a pod with these labels lets one with those in: who is under no policy, does. */
+    /**
+     * Returns whether a pod with the labels {@code to} accepts connections from a pod with the
+     * labels {@code from}. A pod that no policy selects accepts all connections.
+     */
     boolean admits(JsonNode to, JsonNode from) {
         List<JsonNode> own =
                 policies.stream()

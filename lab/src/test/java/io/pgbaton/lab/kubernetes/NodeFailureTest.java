@@ -16,8 +16,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
- * Failures of the primary's node, on the three nodes of {@code ./pgbaton test kubernetes}. Times
- * are printed, not asserted.
+ * Tests failures of the Kubernetes node that runs the primary, on the three-node cluster of {@code
+ * ./pgbaton test kubernetes}. Times are printed, not asserted.
  */
 @EnabledIfEnvironmentVariable(named = Hosts.COMMAND, matches = "(?s).+")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -198,7 +198,8 @@ class NodeFailureTest {
 
     private static void assertFailover(String name, NodeFailure failure, Instant began) {
         Instant removed = failure.awaitPoolRemoved();
-        // pgbaton has removed it: Kubernetes removes only pods that are not ready.
+        // The label shows that pgbaton removed the pool; Kubernetes removes only pods that are not
+        // ready.
         assertThat(KUBECTL.pods(NodeFailure.POOLS + ",pgbaton.io/accepts-clients=no"))
                 .extracting(Pod::name)
                 .containsExactly(failure.pool().name());

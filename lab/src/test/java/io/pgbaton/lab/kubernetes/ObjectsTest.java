@@ -52,7 +52,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every overlay builds, and has no field that Kubernetes does not know, nor one of another type.
+ * Tests that every Kustomize overlay builds, and contains no field that is unknown to Kubernetes or
+ * has the wrong type.
  */
 class ObjectsTest {
 
@@ -73,7 +74,7 @@ class ObjectsTest {
                     entry("scheduling.k8s.io/v1/PriorityClass", PriorityClass.class),
                     entry("policy/v1/PodDisruptionBudget", PodDisruptionBudget.class));
 
-    /** Fabric8's classes keep what they do not know; here it is an error. */
+    /** Rejects unknown fields, which Fabric8's classes would otherwise accept. */
     private static final ObjectMapper STRICT =
             JsonMapper.builder()
                     .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -103,7 +104,7 @@ class ObjectsTest {
               labelSelector: { matchLabels: { app.kubernetes.io/name: health-monitor } }
             """;
 
-    /** As {@code ./pgbaton images} writes it, but for the tag. */
+    /** The Kustomize component that {@code ./pgbaton images} writes, with a different tag. */
     private static final String IMAGES =
             """
             apiVersion: kustomize.config.k8s.io/v1alpha1
@@ -130,7 +131,9 @@ class ObjectsTest {
         addReaders(k8s.resolve("overlays"));
     }
 
-    /** The overlay {@code more} is staging with five nodes, and standbys for reads. */
+    /**
+     * Creates the overlay {@code more}: staging with five nodes and additional read-only standbys.
+     */
     private static void addReaders(Path overlays) throws IOException {
         Commands.run("cp", "-r", overlays + "/staging", overlays + "/more");
         replace(overlays.resolve("more/values.yaml"), "postgres: \"3\"", "postgres: \"5\"");
@@ -192,7 +195,10 @@ class ObjectsTest {
         }
     }
 
-    /** A monitor that looks for its own vantage only would keep away from no other. */
+    /**
+     * A selector that matched only the monitor's own vantage would not keep monitors on different
+     * hosts.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"lab", "lab-patroni", "staging", "production"})
     void shouldLetMonitorsSeeEachOther(String overlay) throws IOException {
@@ -212,7 +218,10 @@ class ObjectsTest {
                                         .doesNotContain("vantage"));
     }
 
-    /** Where a namespace lets all its pods in by a label of its own, a policy says nothing. */
+    /**
+     * Only pod selectors count: a rule that admits a whole namespace by its label would prove
+     * nothing about the pods.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"lab", "lab-patroni", "staging", "production", "more"})
     void shouldLetAllPodsOfAClusterReachEachOther(String overlay) throws IOException {
@@ -234,7 +243,9 @@ class ObjectsTest {
         }
     }
 
-    /** They follow whichever is left. */
+    /**
+     * Read-only standbys need the list of all nodes, because they follow whichever node is left.
+     */
     @Test
     void shouldTellReadersOfAllNodes() throws IOException {
         // When
@@ -249,7 +260,9 @@ class ObjectsTest {
         Files.writeString(file, Files.readString(file).replace(text, by));
     }
 
-    /** A drill's copy of the database and the pgbaton command run in the same container. */
+    /**
+     * The scheduler's container also runs the drill's copy of the database and the pgbaton command.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"lab", "staging", "production"})
     void shouldLeaveRoomForADrillBesideTheScheduler(String overlay) throws IOException {
@@ -262,7 +275,9 @@ class ObjectsTest {
         assertThat(resources.at("/requests/memory").asText()).isEqualTo("192Mi");
     }
 
-    /** docs/kubernetes.md has people put a receiver's files into that secret. */
+    /**
+     * docs/kubernetes.md tells users to put a receiver's files into the secret pgbaton-receivers.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"lab", "staging", "production"})
     void shouldShowTheGatewayTheReceivers(String overlay) throws IOException {
@@ -304,7 +319,10 @@ class ObjectsTest {
                         });
     }
 
-    /** Passwords by their keys, in their order, and then the other secrets without "pgbaton-". */
+    /**
+     * Returns the sorted keys of the passwords that a pod mounts, followed by the names of its
+     * other secrets without the prefix "pgbaton-".
+     */
     private static Set<String> secrets(JsonNode pod) {
         Set<String> passwords = new TreeSet<>();
         Set<String> others = new TreeSet<>();
@@ -322,7 +340,7 @@ class ObjectsTest {
         return all;
     }
 
-    /** What the standard "restricted" asks for, and a root file system that nobody writes to. */
+    /** Requires the "restricted" Pod Security Standard and a read-only root file system. */
     @ParameterizedTest
     @ValueSource(strings = {"lab", "lab-patroni", "staging", "production"})
     void shouldRestrictEachContainer(String overlay) throws IOException {
@@ -350,7 +368,10 @@ class ObjectsTest {
                 .contains("\"pod-security.kubernetes.io/enforce\":\"restricted\"");
     }
 
-    /** It may delete pods, and its init container needs no such right. */
+    /**
+     * The coordinator's service account may delete pods. Its init container does not need that
+     * permission.
+     */
     @Test
     void shouldShowKubernetesAccountToTheCoordinatorAlone() throws IOException {
         // When
@@ -366,7 +387,7 @@ class ObjectsTest {
         assertThat(coordinator.path("containers").toString()).contains(mounts.getFirst());
     }
 
-    /** An even number of members outlives no more failures than one less. */
+    /** An even number of etcd members tolerates no more failures than one member fewer. */
     @ParameterizedTest
     @ValueSource(strings = {"lab", "staging", "production"})
     void shouldHaveAnOddNumberOfMembersInEtcd(String overlay) throws IOException {
@@ -385,7 +406,7 @@ class ObjectsTest {
                 .hasMessageContaining("odd number");
     }
 
-    /** Each value is in one file, and reaches all places that need it. */
+    /** Each value is defined once, in values.yaml, and must reach every object that uses it. */
     @Test
     void shouldPutValuesWhereTheyBelong() throws IOException {
         // Given
@@ -421,14 +442,14 @@ class ObjectsTest {
                 .doesNotContain("local-config");
     }
 
-    /** Who runs it again must not lock everybody out. */
+    /** Running make-secrets again must not replace credentials that are in use. */
     @Test
     void shouldKeepSecretsThatAreGood() throws IOException {
         // Given
         Path secrets = folder.resolve("k8s/overlays/lab/secrets");
         String password = Files.readString(secrets.resolve("pgbaton"));
         String certificate = Files.readString(secrets.resolve("etcd/tls.crt"));
-        // As they were made once; a pod's environment has the whole text.
+        // An older file with a trailing newline, which a pod's environment variable would include.
         Files.writeString(secrets.resolve("app"), "of a person\n");
         Files.delete(secrets.resolve("token"));
 
@@ -448,7 +469,7 @@ class ObjectsTest {
         assertThat(secrets.resolve("pgbouncer/hosts")).content().contains("db.example.com");
     }
 
-    /** Overlays do not rewrite the Job; docs/kubernetes.md has this sed do it. */
+    /** Overlays do not change the Job's image; docs/kubernetes.md uses this sed command instead. */
     @ParameterizedTest
     @CsvSource({"lab, ''", "staging, registry.example.com/", "production, registry.example.com/"})
     void shouldTakeABackupWithTheOverlaysImage(String overlay, String registry) throws IOException {
@@ -476,13 +497,13 @@ class ObjectsTest {
         ClusterSpec cluster = declared("base/cluster.yaml");
         assertThat(cluster.name()).isEqualTo("orders");
         assertThat(cluster.nodes()).hasSize(3);
-        // Each configurator leads the pool that has its pod's name.
+        // Each configurator manages the pool that has the same name as its pod.
         assertThat(cluster.pools())
                 .extracting(ClusterSpec.Pool::name)
                 .containsExactly("pgbouncer-0", "pgbouncer-1");
     }
 
-    /** Each configurator leads the two pools that have its pod's number. */
+    /** Each configurator manages the two pools that have the same ordinal as its pod. */
     @Test
     void shouldDeclareAPgpoolBehindEachPgBouncerWithPatroni() {
         // When
@@ -499,7 +520,7 @@ class ObjectsTest {
                         "pgbouncer-1 pgpool-1");
     }
 
-    /** A cluster file as a coordinator's pod fills it in. */
+    /** Returns the cluster file that a coordinator's pod generates from the template. */
     private static ClusterSpec declared(String template) {
         Path k8s = checkout().resolve("k8s");
         return ClusterSpecReader.read(
@@ -513,7 +534,9 @@ class ObjectsTest {
                 "cluster.yaml");
     }
 
-    /** Otherwise the tests above would say nothing. */
+    /**
+     * Verifies that the strict validation used by the other tests really rejects invalid objects.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {"replica: 3", "replicas: three", "template: { spec: { container: [] } }"})
@@ -532,13 +555,13 @@ class ObjectsTest {
         STRICT.treeToValue(object, Objects.requireNonNull(KINDS.get(kind), kind));
     }
 
-    /** What an overlay makes. */
+    /** Builds an overlay and returns its objects. */
     private static List<JsonNode> built(String overlay) throws IOException {
         String path = folder.resolve("k8s/overlays/" + overlay).toString();
         return objects(Commands.run("kustomize", "build", path));
     }
 
-    /** The pods of an overlay's Deployments and StatefulSets whose names begin so. */
+    /** Returns the pod specs of an overlay's workloads whose names start with the given prefix. */
     private static List<JsonNode> pods(String overlay, String name) throws IOException {
         return built(overlay).stream()
                 .filter(object -> object.at("/spec/template/spec/containers").isArray())

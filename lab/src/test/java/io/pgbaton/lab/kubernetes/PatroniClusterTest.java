@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
-/** k8s/overlays/lab-patroni on a real cluster, as {@link ClusterUnderLoad} has it. */
+/**
+ * Tests k8s/overlays/lab-patroni on a real Kubernetes cluster, deployed by {@link
+ * ClusterUnderLoad}.
+ */
 @EnabledIfEnvironmentVariable(named = "PGBATON_TEST_KUBECONFIG", matches = ".+")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PatroniClusterTest {
@@ -56,7 +59,7 @@ class PatroniClusterTest {
         assertThat(CLUSTER.failed()).isEmpty();
     }
 
-    /** Patroni may start it again where it was. */
+    /** Does not expect a failover, because Patroni may restart PostgreSQL in the same pod. */
     @Test
     @Order(3)
     void shouldServeClientsAgainWhenThePostmasterIsKilled() {

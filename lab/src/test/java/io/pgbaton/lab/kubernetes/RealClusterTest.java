@@ -14,8 +14,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
- * k8s/overlays/lab on the cluster that PGBATON_TEST_KUBECONFIG names, whose nodes have the images
- * of {@code ./pgbaton images}. Clients write all the time.
+ * Tests k8s/overlays/lab on the Kubernetes cluster given by PGBATON_TEST_KUBECONFIG, whose nodes
+ * must have the images built by {@code ./pgbaton images}. Clients write throughout.
  */
 @EnabledIfEnvironmentVariable(named = "PGBATON_TEST_KUBECONFIG", matches = ".+")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -52,7 +52,7 @@ class RealClusterTest {
         assertThat(CLUSTER.clients().failedSince(began)).isEmpty();
     }
 
-    /** The other one takes the new clients. */
+    /** The other PgBouncer pod accepts the new connections meanwhile. */
     @Test
     @Order(2)
     void shouldNotFailNewClientsWhenAPgBouncersPodIsDeleted() {
@@ -67,7 +67,10 @@ class RealClusterTest {
         assertThat(CLUSTER.clients().failedSince(began)).noneMatch(Clients.Write::reconnects);
     }
 
-    /** A pod is ready once its node streams: the next one goes only then. */
+    /**
+     * A pod is ready only when its node streams, so the rollout waits for that before it restarts
+     * the next pod.
+     */
     @Test
     @Order(3)
     void shouldRollOutNodesWhileClientsWrite() {

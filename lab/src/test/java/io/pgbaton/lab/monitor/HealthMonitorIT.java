@@ -36,7 +36,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** One health-monitor before real servers. Each test leaves the shared lab whole. */
+/**
+ * Tests one health-monitor against real servers. All hosts are restored after each test, because
+ * the tests share one lab.
+ */
 class HealthMonitorIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -207,7 +210,7 @@ class HealthMonitorIT {
                             Change.create(
                                     Key.topology(LabClusterFile.CLUSTER),
                                     new Topology(Epoch.FIRST, "pg1", rule, null, 1, now, "test")));
-            // A first transaction is slow here, and one without an answer may have been applied.
+            // The first transaction is slow, and one that timed out may still have been committed.
             await().atMost(SOON)
                     .ignoreException(StoreUnavailable.class)
                     .until(

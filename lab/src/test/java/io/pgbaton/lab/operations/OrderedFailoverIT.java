@@ -27,7 +27,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Automation refuses, on real servers, and a person orders the failover. */
+/**
+ * Tests forced failovers on real servers: the automatic failover is refused, and an operator
+ * requests one.
+ */
 class OrderedFailoverIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

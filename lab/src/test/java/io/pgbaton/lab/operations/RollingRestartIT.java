@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A setting that waits for a restart is brought to every node while clients write. */
+/**
+ * Tests that a rolling restart applies a setting that requires a restart to every node while
+ * clients write.
+ */
 class RollingRestartIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -144,7 +147,7 @@ class RollingRestartIT {
             assertThat(show(node, "max_locks_per_transaction")).as(node.name()).isEqualTo("32");
         }
 
-        // When: it is raised again
+        // When: the limit is raised again
         setLocks("reset max_locks_per_transaction");
         await().atMost(SOON)
                 .untilAsserted(

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Clients write through PgBouncer and pgpool-II to nodes that Patroni runs. */
+/** Tests a cluster managed by Patroni, with clients that write through PgBouncer and pgpool-II. */
 @SuppressWarnings("NullAway.Init")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PatroniIT {
@@ -67,7 +67,7 @@ class PatroniIT {
         lab.close();
     }
 
-    /** Every standby streams, and one of them acknowledges. */
+    /** Waits until every standby streams and replication is synchronous. */
     @BeforeEach
     void awaitWhole() {
         ClusterInspector look = new ClusterInspector(lab.nodes());
@@ -84,7 +84,10 @@ class PatroniIT {
                                         .isPresent());
     }
 
-    /** Patroni writes its keys all the time, so it is stopped for as long as pgbaton is watched. */
+    /**
+     * Patroni writes its keys continuously, so it is suspended while the test checks for writes by
+     * pgbaton.
+     */
     @Test
     @Order(1)
     void shouldOnlyReadPatronisKeys() {
@@ -214,7 +217,10 @@ class PatroniIT {
         }
     }
 
-    /** What pgbaton sets over plain streaming replication stands in that file. */
+    /**
+     * Counts the settings in postgresql.auto.conf, where pgbaton writes them for a streaming
+     * cluster, and any whose name starts with pgbaton.
+     */
     private static int settingsOfOurs(PostgresServer node) throws SQLException {
         try (Connection connection = node.connect(Role.MONITOR, "postgres");
                 Statement statement = connection.createStatement();

@@ -9,13 +9,14 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The keys of the lab's Patroni, each with who wrote it last. */
+/** A snapshot of Patroni's keys in the lab's etcd, with the last write of each. */
 record PatroniKeyspace(Map<String, Written> keys) {
 
     /**
-     * A key's last write.
+     * The last write of a key.
      *
-     * @param lease that the key ends with; 0: none. Only its owner knows it
+     * @param lease the lease that the key is attached to, or 0 for none; only the key's owner uses
+     *     this lease
      */
     record Written(long revision, long lease) {}
 
@@ -39,8 +40,9 @@ record PatroniKeyspace(Map<String, Written> keys) {
     }
 
     /**
-     * What somebody else than its owner has written since. An agent that was stopped may have had a
-     * write under way, which etcd still carried out: that one has the lease of before.
+     * Returns the keys in a later snapshot that were written by a client other than their owner.
+     * Ignores writes with an unchanged lease: a suspended Patroni may have had a write in flight,
+     * which etcd still applied.
      */
     Map<String, Written> writtenByOthers(PatroniKeyspace later) {
         Map<String, Written> others = new TreeMap<>(later.keys);

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scripts of {@code pipelines}, in a user's repository whose staging is the lab. */
+/**
+ * Tests the scripts in {@code pipelines}, in a simulated user repository whose staging environment
+ * is the lab.
+ */
 class PipelineIT {
 
     @RegisterExtension static final SharedLab ADOPTED = new SharedLab();
@@ -30,7 +33,10 @@ class PipelineIT {
 
     private final Lab lab = ADOPTED.lab();
 
-    /** With the command that was built where {@code get-command} would have unpacked it. */
+    /**
+     * Creates the repository, with the locally built command where {@code get-command} would unpack
+     * it.
+     */
     @BeforeEach
     void aRepository() throws IOException {
         Commands.run("cp", "-r", lab.checkout().resolve("pipelines").toString(), "" + repository);
@@ -85,7 +91,10 @@ class PipelineIT {
         }
     }
 
-    /** The limit of the gap is one that no machine misses. */
+    /**
+     * Writes the repository's cluster file and settings. MAX_GAP is generous enough for any
+     * machine.
+     */
     private void inGit(String patience, UnaryOperator<String> change) throws IOException {
         String file = Files.readString(LabClusterFile.write(lab, "0s"));
         Files.writeString(repository.resolve("staging.yaml"), change.apply(file));
@@ -106,7 +115,9 @@ class PipelineIT {
                                 patience));
     }
 
-    /** Before the lab's own JVMs, as {@link LabAdoption#cli} is. */
+    /**
+     * Runs a script with a higher CPU priority than the lab's JVMs, like {@link LabAdoption#cli}.
+     */
     private String run(String script) {
         return Commands.run(
                 "nice",

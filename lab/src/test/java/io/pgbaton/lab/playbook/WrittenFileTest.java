@@ -11,7 +11,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A playbook writes a file with each run, and people change it between. */
+/**
+ * Tests how the playbook updates a file that it writes on every run, and that administrators edit
+ * between runs.
+ */
 class WrittenFileTest {
 
     private static final String TEXT = "listen = all\ntimeout = 3\n\nlog = off\nusers = 100\n";

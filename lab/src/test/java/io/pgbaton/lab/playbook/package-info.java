@@ -1,4 +1,4 @@
-/** What the Ansible collection does to files; hosts-test.sh runs it whole. */
+/** Tests how the Ansible collection writes files. hosts-test.sh tests the whole collection. */
 @NullMarked
 package io.pgbaton.lab.playbook;
 

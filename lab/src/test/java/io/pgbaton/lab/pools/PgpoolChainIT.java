@@ -29,10 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Clients write through PgBouncer, pgpool-II and PostgreSQL while the write role moves. The lab is
- * one of its own: PgBouncer has passwords here, where all others log in with keys, which pgpool
- * does not take. A switchover has more time than usual: on a busy machine the long way through the
- * chain takes some two seconds.
+ * Tests failover and switchover while clients write through PgBouncer and then pgpool-II. This
+ * class has its own lab, because PgBouncer needs plain passwords here: pgpool-II does not accept
+ * the SCRAM keys that the other labs log in with. The switchover deadline is longer than usual,
+ * because the chain of pools takes about two seconds on a busy machine.
  */
 @Tag("long-pgpool")
 class PgpoolChainIT {
@@ -98,7 +98,7 @@ class PgpoolChainIT {
         }
     }
 
-    /** What a person took out of pgpool stays out meanwhile. */
+    /** A node that an operator detached from pgpool-II must stay detached during the switchover. */
     @Test
     void shouldFailNoStatementInASwitchoverAndGoOnWhenThePrimaryDies() {
         // Given
@@ -125,7 +125,10 @@ class PgpoolChainIT {
         assertThat(lab.pid("pgpool1")).contains(pgpool);
     }
 
-    /** Nobody looks while the primary dies, and pgpool goes on waiting for it. */
+    /**
+     * No configurator is running when the primary dies, so pgpool-II keeps waiting for the dead
+     * primary.
+     */
     @Test
     void shouldLeadAPgpoolToANewPrimaryThatItNeverHeardOf() {
         // Given
@@ -148,7 +151,7 @@ class PgpoolChainIT {
         awaitAllNodes(primary, "none");
     }
 
-    /** The nodes that are none of these. */
+    /** Returns the names of all nodes except the given ones. */
     private static List<String> others(String... names) {
         return ADOPTED.lab().nodes().stream()
                 .map(PostgresServer::name)
@@ -173,14 +176,16 @@ class PgpoolChainIT {
         }
     }
 
-    /** pgpool writes to the new primary, and uses every other node as a standby. */
+    /**
+     * Waits until pgpool-II routes writes to the new primary, and uses all other nodes as standbys.
+     */
     private static void awaitAllNodes(DrillOutcome outcome) {
         awaitAllNodes(outcome.sealedPrimary().orElseThrow(), "none");
     }
 
     /**
-     * pgpool writes to this primary, and uses every other node as a standby but one that a person
-     * took out.
+     * Waits until pgpool-II routes writes to {@code primary}, and uses all other nodes as standbys
+     * except {@code out}, which an operator detached.
      */
     private static void awaitAllNodes(String primary, String out) {
         Map<String, String> wanted = new TreeMap<>();
@@ -200,14 +205,14 @@ class PgpoolChainIT {
     private static Map<String, String> nodes() {
         Map<String, String> nodes = new TreeMap<>();
         Properties simple = new Properties();
-        // pgpool answers it itself by the simple protocol only.
+        // pgpool-II handles SHOW pool_nodes itself only in the simple query protocol.
         simple.setProperty("preferQueryMode", "simple");
         try (Connection connection = ADOPTED.lab().pgpool().connect(simple);
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SHOW pool_nodes")) {
             while (row.next()) {
                 if (row.getString("hostname").isEmpty()) {
-                    // A number that pgpool.conf leaves out.
+                    // Skip backend numbers that pgpool.conf does not define.
                     continue;
                 }
                 nodes.put(

@@ -30,14 +30,14 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** What the pool-configurator takes for granted of a pgpool-II, asked of a real one. */
+/** Verifies the pool-configurator's assumptions about pgpool-II against a real instance. */
 @SuppressWarnings("NullAway.Init")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PgpoolFactsIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** As pgpool.conf of the lab numbers them. */
+    /** The backend numbers in the lab's pgpool.conf. */
     private static final int PG1 = 1;
 
     private static final int PG2 = 3;
@@ -69,8 +69,8 @@ class PgpoolFactsIT {
     @Test
     @Order(2)
     void shouldTellThatAPersonTookANodeOut() {
-        // Given
-        // In the second in which pgpool begins to lead, nodes go by themselves.
+        // Given: some time has passed, because nodes that go down in the second in which pgpool-II
+        // selects its primary are not attributed to an operator
         Instant leads = Instant.now();
         Await.until(
                 "pgpool to have led for a while",
@@ -113,7 +113,10 @@ class PgpoolFactsIT {
         return ask(pcp -> pcp.departures(List.of(PG1, PG2), false)).orElse(Map.of());
     }
 
-    /** How pgpool failed to take it; PCP is away for a second after each order. */
+    /**
+     * Requests that pgpool-II make pg2 its primary, and returns the kind of failure, or null on
+     * success. Waits for PCP first, which is unavailable for a second after each request.
+     */
     private static PcpFailure.@Nullable Kind lead() {
         awaitPcp();
         @Nullable PcpFailure failure =
@@ -147,7 +150,7 @@ class PgpoolFactsIT {
                 Duration.ofSeconds(10));
     }
 
-    /** What is asked of it. */
+    /** A PCP query to run against pgpool-II. */
     @FunctionalInterface
     private interface Question<T> {
         T put(Pcp pcp) throws PcpFailure;

@@ -56,8 +56,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two configurators beside a real PgBouncer, with a coordinator's part played by the test. pg2 is a
- * standby that answers reads, which is all that a pool's target needs here.
+ * Tests two pool-configurators with a real PgBouncer. The test writes the coordinator's keys in
+ * etcd itself. pg2 remains a standby, which is sufficient as a pool's target because the test only
+ * reads.
  */
 @RecordsAotCaches
 class PoolConfiguratorIT {
@@ -118,7 +119,10 @@ class PoolConfiguratorIT {
                                 .matches(a -> a.target().equals(address("pg2") + ":5432")));
     }
 
-    /** Drivers do so unless they are told otherwise; each transaction may get another server. */
+    /**
+     * Drivers use prepared statements by default, and each transaction may get a different server
+     * connection.
+     */
     @Test
     void shouldRunAStatementWhereItWasNotPrepared() throws Exception {
         // Given
@@ -163,7 +167,7 @@ class PoolConfiguratorIT {
                         "pg1",
                         "a test",
                         Instant.now()));
-        // Long enough that a slow answer of a busy machine is not taken for a pause.
+        // Long enough that a slow response on a busy machine is not mistaken for a pause.
         soon(() -> assertThat(answersWithin(Duration.ofSeconds(2))).isFalse());
         CompletableFuture<String> queued =
                 CompletableFuture.supplyAsync(this::server, Thread::startVirtualThread);
@@ -248,7 +252,10 @@ class PoolConfiguratorIT {
         }
     }
 
-    /** Their servers are free when they leave, and a switchover would never come about. */
+    /**
+     * In session mode a server connection is released only when its client disconnects, so waiting
+     * for that would block a switchover forever.
+     */
     @Test
     void shouldWaitForNobodyInSessionMode() throws Exception {
         // Given
@@ -273,7 +280,10 @@ class PoolConfiguratorIT {
         }
     }
 
-    /** A pause soon after another one is taken for a configurator's: a person repeats it then. */
+    /**
+     * A pause that closely follows another is attributed to a configurator, so the test repeats it,
+     * as an operator would.
+     */
     @Test
     void shouldLeaveADatabasePausedThatAPersonPaused() throws Exception {
         // Given
@@ -342,7 +352,7 @@ class PoolConfiguratorIT {
                 .isPresent();
     }
 
-    /** One column of what PgBouncer's console answers. */
+    /** Runs a command on PgBouncer's admin console and returns one column of the result. */
     private static List<@Nullable String> console(String sql, String column) throws NodeException {
         NodeAddress address = new NodeAddress("rw", lab.pgbouncer().address(), 6432);
         Login login =

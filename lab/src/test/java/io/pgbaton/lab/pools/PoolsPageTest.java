@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 
 class PoolsPageTest {
 
-    /** These are pgpool's own values, or only the playbook's. */
+    /**
+     * Settings that docs/pools.md need not show: pgpool-II's defaults, or values specific to the
+     * playbook.
+     */
     private static final Set<String> OTHERS =
             Set.of(
                     "port = 9999",
@@ -24,7 +27,7 @@ class PoolsPageTest {
                     "include = 'watchdog.conf'",
                     "ssl = on");
 
-    /** Every client of the lab goes through a PgBouncer with these. */
+    /** docs/pools.md must show the PgBouncer settings that all lab clients are tested with. */
     @Test
     void shouldShowTheSettingsThatTheLabRunsWith() throws IOException {
         // When

@@ -8,7 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What I6 stands on: when a commit waits for a standby, and when it does not. */
+/**
+ * Verifies the PostgreSQL behavior that I6 relies on: when a commit waits for a standby, and when
+ * it does not.
+ */
 class AcknowledgementIT {
 
     private static final String ABSENT = StandbyNames.any(1, List.of("nobody")).value();
@@ -16,8 +19,9 @@ class AcknowledgementIT {
     @RegisterExtension private static final FactsLab facts = FactsLab.of(2);
 
     /**
-     * T1: names empty, set while the checkpointer is stopped, promoted: an INSERT returns without
-     * any standby. Only the checkpointer raises the flag that makes backends wait.
+     * T1: if synchronous_standby_names was empty and is set while the checkpointer is suspended, an
+     * INSERT after promotion returns without any standby. Only the checkpointer sets the flag that
+     * makes backends wait.
      */
     @Test
     void T1_shouldReturnWithoutAnyStandbyWhenNamesWereEmptyAndTheCheckpointerHasNotSeenThemSet() {
@@ -38,7 +42,10 @@ class AcknowledgementIT {
         }
     }
 
-    /** T1, the other way round: with names preset it waits, whatever the checkpointer does. */
+    /**
+     * T1, the opposite case: if synchronous_standby_names was already set, a commit waits even
+     * though the checkpointer is suspended.
+     */
     @Test
     void T1_shouldWaitForAStandbyWhenNamesWerePreset() {
         // Given
@@ -57,7 +64,10 @@ class AcknowledgementIT {
         }
     }
 
-    /** T6: names preset, then changed while the checkpointer is stopped: a commit waits. */
+    /**
+     * T6: if synchronous_standby_names was already set and is changed while the checkpointer is
+     * suspended, a commit still waits.
+     */
     @Test
     void T6_shouldWaitForAStandbyWhenNamesAreChangedWhileTheCheckpointerIsStopped() {
         // Given

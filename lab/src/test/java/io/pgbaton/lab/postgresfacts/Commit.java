@@ -9,16 +9,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 
-/** How a client's commit came out, by what the server says of it and not by a time-out. */
+/** The outcome of a client's commit, determined from the server's state and not from a timeout. */
 enum Commit {
-    /** The client has its acknowledgement. */
+    /** The commit was acknowledged to the client. */
     RETURNED,
-    /** The server has it waiting for a standby: wait event SyncRep. */
+    /** The commit is waiting for a synchronous standby (wait event SyncRep). */
     WAITS_FOR_STANDBY;
 
     /**
-     * Inserts a row and looks until it is one or the other. A commit that waits goes on waiting:
-     * its connection lives as long as the server, or as the wait.
+     * Inserts a row, and polls until the commit has returned or is waiting for a standby. The
+     * connection of a waiting commit stays open until the wait ends or the server stops.
      */
     static Commit on(FactsNode node) {
         try {

@@ -16,12 +16,16 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A primary and its standbys for all tests of a class, and nothing of pgbaton. A standby that was
- * used is made anew; what a test did to the primary is undone after it.
+ * A JUnit extension that provides a primary and its standbys, without pgbaton's services, for all
+ * tests of a class. A standby is recloned before another test uses it, and changes to the primary
+ * are reverted after each test.
  */
 final class FactsLab implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
 
-    /** How long anything may take that has to come; nothing is concluded from it. */
+    /**
+     * The timeout for events that must eventually happen. No test draws a conclusion from its
+     * expiry.
+     */
     static final Duration SOON = Duration.ofSeconds(30);
 
     static final String NAMES = "synchronous_standby_names";
@@ -36,7 +40,7 @@ final class FactsLab implements BeforeAllCallback, AfterEachCallback, AfterAllCa
         this.nodes = nodes;
     }
 
-    /** Of so many nodes; pg1 is the primary. */
+    /** Creates a lab with the given number of nodes; pg1 is the primary. */
     static FactsLab of(int nodes) {
         return new FactsLab(nodes);
     }
@@ -71,7 +75,10 @@ final class FactsLab implements BeforeAllCallback, AfterEachCallback, AfterAllCa
         return new FactsNode(lab(), PRIMARY);
     }
 
-    /** A standby that streams and has what the primary has; nobody has touched its settings. */
+    /**
+     * Returns a streaming standby that has replayed all of the primary's WAL and has unmodified
+     * settings.
+     */
     FactsNode standby(String name) {
         FactsNode standby = new FactsNode(lab(), name);
         if (!used.add(name)) {
@@ -89,13 +96,13 @@ final class FactsLab implements BeforeAllCallback, AfterEachCallback, AfterAllCa
         return standby;
     }
 
-    /** Kills a host as it is and starts it again with what it has on disk. */
+    /** Kills a node's host and restarts it from its data on disk. */
     void restart(FactsNode node) {
         lab().kill(node.name());
         lab().start(node.name());
     }
 
-    /** Ends a server at once, without a checkpoint ({@code pg_ctl stop -m immediate}). */
+    /** Stops a server immediately, without a checkpoint, like {@code pg_ctl stop -m immediate}. */
     void stopImmediately(FactsNode node) {
         lab().signal(node.name(), "QUIT");
         await().atMost(SOON).until(() -> lab().state(node.name()) == HostState.DOWN);

@@ -19,12 +19,12 @@ import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One real server. Each question and each order goes over a <em>new</em> connection of pgbaton's
- * own role, which sees the settings that the postmaster has loaded.
+ * One real PostgreSQL server. Each query and statement uses a <em>new</em> connection, normally as
+ * pgbaton's control role, so it sees the settings that the postmaster has loaded.
  */
 record FactsNode(Lab lab, String name) {
 
-    /** How many walreceiver processes there are, connected or not. */
+    /** Counts the walreceiver processes, whether or not they are connected. */
     private static final String RECEIVERS =
             "select count(*) from pg_stat_activity where backend_type = 'walreceiver'";
 
@@ -32,7 +32,9 @@ record FactsNode(Lab lab, String name) {
         return lab.node(name).connect(role, database);
     }
 
-    /** The first value of the first row in text form; null for SQL NULL and for no row. */
+    /**
+     * Returns the first value of the first row as text, or null for SQL NULL or an empty result.
+     */
     @Nullable String ask(String query) {
         try (Connection connection = connect(Role.CONTROL, "postgres")) {
             return ask(connection, query);
@@ -42,8 +44,8 @@ record FactsNode(Lab lab, String name) {
     }
 
     /**
-     * The first value of the first row in text form, on a connection that is open already; null for
-     * SQL NULL and for no row.
+     * Runs a query on an open connection. Returns the first value of the first row as text, or null
+     * for SQL NULL or an empty result.
      */
     static @Nullable String ask(Connection connection, String query) throws SQLException {
         try (Statement statement = connection.createStatement();
@@ -65,34 +67,42 @@ record FactsNode(Lab lab, String name) {
         }
     }
 
-    /** A client's write, committed. */
+    /** Executes and commits a statement as the application's role. */
     void write(String statement) {
         order(Role.APP, "orders", statement);
     }
 
-    /** A commit that comes out one way or the other. */
+    /** Inserts a row, and returns whether its commit returned or is waiting for a standby. */
     Commit commit() {
         return Commit.on(this);
     }
 
-    /** {@code ALTER SYSTEM SET}: it stands in the file, and nobody has loaded it. */
+    /** Writes a setting with {@code ALTER SYSTEM SET}, without reloading the configuration. */
     void set(String setting, String value) {
         order(Role.CONTROL, "postgres", "alter system set " + setting + " = " + Sql.literal(value));
     }
 
-    /** Sets, reloads, and waits until a new connection sees it. */
+    /**
+     * Writes a setting, reloads the configuration, and waits until a new connection sees the value.
+     */
     void setAndLoad(String setting, String value) {
         set(setting, value);
         reload();
         awaitLoaded(setting, value);
     }
 
-    /** {@code ALTER SYSTEM RESET}: postgresql.conf alone says what it is. */
+    /**
+     * Removes a setting with {@code ALTER SYSTEM RESET}, so that only postgresql.conf defines it.
+     * Does not reload.
+     */
     void reset(String setting) {
         order(Role.CONTROL, "postgres", "alter system reset " + setting);
     }
 
-    /** Back to what postgresql.conf says, seen by a new connection. */
+    /**
+     * Resets a setting to its value in postgresql.conf, reloads, and waits until a new connection
+     * sees that value.
+     */
     void resetAndLoad(String setting) {
         reset(setting);
         reload();
@@ -108,22 +118,22 @@ record FactsNode(Lab lab, String name) {
         ask("select pg_reload_conf()");
     }
 
-    /** A setting as the files have it, whether loaded or not. */
+    /** Returns a setting's value in the configuration files, whether or not it has been loaded. */
     @Nullable String inFile(String setting) {
         return ask(FileSettings.query(setting));
     }
 
-    /** The promise, from the file. */
+    /** Returns the node's promise, as stored in its configuration file. */
     @Nullable String promised() {
         return inFile(Promise.SETTING);
     }
 
-    /** No upstream in the file, and a new connection sees it loaded. */
+    /** Clears primary_conninfo, reloads, and waits until a new connection sees the empty value. */
     void takeUpstreamAway() {
         setAndLoad("primary_conninfo", "");
     }
 
-    /** Waits until no receiver process is left. */
+    /** Waits until no walreceiver process is left. */
     void awaitNoReceiver() {
         await().atMost(FactsLab.SOON).until(() -> "0".equals(receivers()));
     }
@@ -132,7 +142,7 @@ record FactsNode(Lab lab, String name) {
         return String.valueOf(ask(RECEIVERS));
     }
 
-    /** What {@code pg_stat_wal_receiver} says; null where it has no row. */
+    /** Returns the status in {@code pg_stat_wal_receiver}, or null if the view has no row. */
     @Nullable String receiverStatus() {
         return ask("select status from pg_stat_wal_receiver");
     }
@@ -141,13 +151,13 @@ record FactsNode(Lab lab, String name) {
         return isTrue("select pg_is_in_recovery()");
     }
 
-    /** Of a node that takes writes, from the segment that it writes to. */
+    /** Returns the timeline of a primary, taken from the name of its current WAL segment. */
     int timeline() {
         String segment = String.valueOf(ask("select pg_walfile_name(pg_current_wal_insert_lsn())"));
         return Integer.parseInt(segment.substring(0, 8), 16);
     }
 
-    /** What a node that takes writes has flushed. */
+    /** Returns the LSN up to which a primary has flushed WAL. */
     String flushed() {
         return String.valueOf(ask("select pg_current_wal_flush_lsn()"));
     }
@@ -164,30 +174,34 @@ record FactsNode(Lab lab, String name) {
         ask("select pg_wal_replay_pause()");
     }
 
-    /** {@code not paused}, {@code pause requested} or {@code paused}; null once promoted. */
+    /**
+     * Returns the replay pause state: {@code not paused}, {@code pause requested} or {@code
+     * paused}. Returns null after promotion.
+     */
     @Nullable String pauseState() {
         return ask("select case when pg_is_in_recovery() then pg_get_wal_replay_pause_state() end");
     }
 
-    /** Asks for a promotion and does not wait for it. */
+    /** Requests a promotion without waiting for it. */
     void promote() {
         ask("select pg_promote(false)");
     }
 
-    /** Promotes, and waits until it takes writes. */
+    /** Promotes the node, and waits until it has left recovery. */
     void promoteAndAwait() {
         promote();
         await().atMost(FactsLab.SOON).until(() -> !inRecovery());
     }
 
     /**
-     * Returns when the checkpointer has loaded whatever was reloaded before, and made its point.
+     * Runs a checkpoint. When this returns, the checkpointer has also processed all earlier
+     * configuration reloads.
      */
     void checkpoint() {
         lab.node(name).asSuperuser("checkpoint;\n");
     }
 
-    /** Stops one of the server's processes where it is. */
+    /** Suspends the server process that has the given backend type. */
     StoppedProcess stop(String backendType) {
         return StoppedProcess.of(
                 Long.parseLong(
@@ -197,7 +211,7 @@ record FactsNode(Lab lab, String name) {
                                                 + Sql.literal(backendType)))));
     }
 
-    /** Stops the process that all others of the server are children of, and none of these. */
+    /** Suspends the postmaster, but none of its child processes. */
     StoppedProcess stopPostmaster() {
         try {
             Path file = data().resolve("postmaster.pid");

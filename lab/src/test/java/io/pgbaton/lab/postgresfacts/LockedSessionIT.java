@@ -25,7 +25,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** I11 and I12 on a real server: two deciders at one node, the older of which does not know. */
+/**
+ * Tests I11 and I12 on a real server: two deciders connect to one node, and the older one does not
+ * know that it has been replaced.
+ */
 class LockedSessionIT {
 
     private static final Vertx VERTX = Vertx.vertx();
@@ -67,7 +70,10 @@ class LockedSessionIT {
         assertThat(facts.primary().inFile(SETTING)).isNull();
     }
 
-    /** V2, V4: the server has the statement already, and would execute it when it runs again. */
+    /**
+     * V2, V4: the suspended backend has already received the statement, and would execute it when
+     * it resumes.
+     */
     @Test
     void I11_shouldTakeTheLockOnlyOnceALateStatementCanNotComeAnyMore() throws Exception {
         // Given
@@ -101,7 +107,7 @@ class LockedSessionIT {
         assertThat(facts.primary().promised()).isEqualTo(NEWER.toString());
     }
 
-    /** The late one is not even allowed to end the newer one's session. */
+    /** The older decider must not even terminate the newer decider's session. */
     @Test
     void I12_shouldLeaveTheNewerSessionAloneWhenAnOlderDeciderComes() throws NodeException {
         // Given
@@ -147,7 +153,7 @@ class LockedSessionIT {
                                         + Sql.literal(ControlSession.APPLICATION_NAME)));
     }
 
-    /** On a thread of its own. */
+    /** Runs a task on a new virtual thread. */
     private static <T> CompletableFuture<T> start(Callable<T> work) {
         CompletableFuture<T> done = new CompletableFuture<>();
         Thread.ofVirtual()

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What "written, and not loaded" means to sessions that are there already. */
+/**
+ * Verifies how existing sessions are affected by settings that were written to the configuration
+ * files but not yet reloaded.
+ */
 class ReloadIT {
 
     private static final String READ_ONLY = "default_transaction_read_only";
@@ -34,8 +37,9 @@ class ReloadIT {
     }
 
     /**
-     * T12: a session that was idle at a reload reads the files when its next command comes, with
-     * all that was written since; one that has read them goes on as it was.
+     * T12: a session that was idle during a reload reads the configuration files at its next
+     * command, including everything written since the reload. A session that has already read them
+     * keeps its values.
      */
     @Test
     void T12_shouldReadWhatWasWrittenSinceTheReloadThatAnIdleSessionSleptThrough()
@@ -59,8 +63,9 @@ class ReloadIT {
     }
 
     /**
-     * T13: a connection that came after a reload was asked for is taken once the postmaster has
-     * read its files: so a connection that is answered tells that it has.
+     * T13: a connection that arrives after a reload request is accepted only after the postmaster
+     * has read the configuration files. A response to a new connection therefore proves that the
+     * reload is done.
      */
     @Test
     void T13_shouldTakeAConnectionOnlyOnceTheFilesAreReadThatItWasAskedToReadBefore()

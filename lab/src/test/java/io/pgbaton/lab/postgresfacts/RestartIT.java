@@ -16,7 +16,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What I12 and I13 stand on: what a node is, and remembers, when it has been down. */
+/**
+ * Verifies the PostgreSQL behavior that I12 and I13 rely on: which role, timeline and promise a
+ * node has after a restart.
+ */
 class RestartIT {
 
     private static final String SOURCES = "7_70";
@@ -24,7 +27,10 @@ class RestartIT {
 
     @RegisterExtension private static final FactsLab facts = FactsLab.of(3);
 
-    /** T4: {@code ALTER SYSTEM SET pgbaton.promised} works on 17 and is in the file at once. */
+    /**
+     * T4: {@code ALTER SYSTEM SET pgbaton.promised} works on PostgreSQL 17, and the value is in the
+     * file immediately.
+     */
     @Test
     void T4_shouldShowAPromiseInFileSettingsWithoutAReload() {
         // Given
@@ -38,7 +44,7 @@ class RestartIT {
         assertThat(standby.ask("select current_setting('pgbaton.promised', true)")).isNull();
     }
 
-    /** T4: a promise survives an immediate stop. */
+    /** T4: a promise survives an immediate shutdown. */
     @Test
     void T4_shouldKeepAPromiseOverAnImmediateStop() {
         // Given
@@ -53,7 +59,7 @@ class RestartIT {
         assertThat(standby.promised()).isEqualTo(OWN);
     }
 
-    /** T4: a base backup brings the source's promise. */
+    /** T4: a base backup copies the source's promise. */
     @Test
     void T4_shouldHaveTheSourcesPromiseAfterABaseBackup() {
         // Given
@@ -69,7 +75,10 @@ class RestartIT {
         assertThat(standby.promised()).isEqualTo(SOURCES);
     }
 
-    /** "Promise" in the words: any role can set the loaded one for itself, and not the file's. */
+    /**
+     * Shows why a promise is read from the file (docs/failover.md): any role can change the loaded
+     * value in its own session, but not the value in the file.
+     */
     @Test
     void T4_shouldLetAnyRoleSetTheLoadedPromiseInItsOwnSession() throws SQLException {
         // Given
@@ -88,9 +97,10 @@ class RestartIT {
     }
 
     /**
-     * T10: a node killed between the removal of standby.signal and the timeline switch comes back
-     * writable on the old timeline. What holds it there is its restore_command: it is asked for the
-     * old timeline's history when the signal file is gone and the new history is not yet written.
+     * T10: a node that is killed between the removal of standby.signal and the timeline switch
+     * restarts writable on the old timeline. The test blocks the node at that point with its
+     * restore_command, which is called for the old timeline's history file after the signal file is
+     * removed and before the new history file is written.
      */
     @Test
     void T10_shouldComeBackWritableOnTheOldTimelineWhenKilledInMidPromotion() {
@@ -113,7 +123,10 @@ class RestartIT {
         assertThat(candidate.commit()).isEqualTo(Commit.RETURNED);
     }
 
-    /** T11: a rewound node started without the signal file is a primary on the new timeline. */
+    /**
+     * T11: a rewound node that is started without standby.signal becomes a primary on the new
+     * timeline.
+     */
     @Test
     void T11_shouldBeAPrimaryOnTheNewTimelineWhenStartedWithoutTheSignalFileAfterARewind()
             throws IOException {
@@ -130,7 +143,7 @@ class RestartIT {
         assertThat(rewound.commit()).isEqualTo(Commit.RETURNED);
     }
 
-    /** T4: a rewind brings the source's promise. */
+    /** T4: pg_rewind copies the source's promise. */
     @Test
     void T4_shouldHaveTheSourcesPromiseAfterARewind() throws IOException {
         // Given
@@ -144,7 +157,8 @@ class RestartIT {
     }
 
     /**
-     * pg3, which had gone on with the old line past pg2's promotion; down, as pg_rewind left it.
+     * Promotes pg2, lets pg3 replay more WAL on the old timeline, and rewinds pg3 to pg2. Returns
+     * pg3, stopped, as pg_rewind left it.
      */
     private static FactsNode rewoundToPg2() throws IOException {
         FactsNode source = facts.standby("pg2");

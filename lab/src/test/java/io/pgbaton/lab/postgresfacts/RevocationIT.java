@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What I4 and I11 stand on: why a standby is revoked by the handshake of step 3 only, and what a
- * lock and a reload are worth.
+ * Verifies the PostgreSQL behavior that I4 and I11 rely on: why only the handshake of step 3 proves
+ * that a standby is revoked, and what an advisory lock and a reload guarantee.
  */
 class RevocationIT {
 
@@ -29,8 +29,8 @@ class RevocationIT {
     @RegisterExtension private static final FactsLab facts = FactsLab.of(2);
 
     /**
-     * T2: a receiver that is connecting to a frozen upstream has no row in pg_stat_wal_receiver and
-     * one in pg_stat_activity.
+     * T2: a WAL receiver that is connecting to a frozen upstream has a row in pg_stat_activity, but
+     * none in pg_stat_wal_receiver.
      */
     @Test
     void T2_shouldShowAConnectingReceiverInActivityOnly() {
@@ -46,8 +46,8 @@ class RevocationIT {
     }
 
     /**
-     * T2: with a stalled startup process the position still moves after "no receiver": everything
-     * that can be asked says that nothing streams, and then it does.
+     * T2: while the startup process is stalled, primary_conninfo can be empty and
+     * pg_stat_wal_receiver can show no receiver, yet the standby later receives more WAL.
      */
     @Test
     void T2_shouldMoveThePositionAfterNoReceiverWasSeenWhenTheStartupProcessIsStalled() {
@@ -73,7 +73,7 @@ class RevocationIT {
         }
     }
 
-    /** T3: {@code paused} is reached only after the startup process has run. */
+    /** T3: the replay pause state becomes {@code paused} only after the startup process has run. */
     @Test
     void T3_shouldReachPausedOnlyAfterTheStartupProcessHasRun() {
         // Given
@@ -82,7 +82,7 @@ class RevocationIT {
             // When
             standby.pauseReplay();
 
-            // Then: not even by what else happens meanwhile.
+            // Then: neither a reload nor new WAL completes the pause.
             standby.reload();
             facts.primary().write("insert into words values ('meanwhile')");
             String end = facts.primary().flushed();
@@ -110,7 +110,9 @@ class RevocationIT {
         }
     }
 
-    /** T7: a pending promotion passes every check but the handshake. */
+    /**
+     * T7: a standby with a pending promotion passes every revocation check except the handshake.
+     */
     @Test
     void T7_shouldPassEveryCheckButTheHandshakeWhileAPromotionIsPending() {
         // Given
@@ -143,7 +145,10 @@ class RevocationIT {
         assertThat(looks).doesNotContain("paused");
     }
 
-    /** T8: reload, startup process not scheduled, then pause: paused with a receiver streaming. */
+    /**
+     * T8: if the startup process does not run between a reload and a pause request, replay pauses
+     * while the WAL receiver keeps streaming.
+     */
     @Test
     void T8_shouldBePausedWithAReceiverStreamingWhenReloadAndPauseAreAskedForTogether() {
         // Given
@@ -180,8 +185,9 @@ class RevocationIT {
     }
 
     /**
-     * Right after {@code pg_reload_conf()} a session's own {@code current_setting()} may still be
-     * the old one: it returns as soon as the postmaster was told. The file has the new one.
+     * {@code pg_reload_conf()} returns as soon as it has signaled the postmaster, so {@code
+     * current_setting()} in the same session may still return the old value. The file has the new
+     * value.
      */
     @Test
     void shouldStillHaveTheOldSettingAfterAReloadThatThePostmasterHasNotDone() throws SQLException {
@@ -206,7 +212,10 @@ class RevocationIT {
         }
     }
 
-    /** Lets the standby dial its primary afresh, which hangs and will not answer. */
+    /**
+     * Freezes the primary and makes the standby reconnect to it, so that the WAL receiver hangs
+     * while connecting.
+     */
     private static void dialFrozenPrimary(FactsNode standby) {
         String conninfo = String.valueOf(standby.inFile("primary_conninfo"));
         String afresh = conninfo.replace("=pg2", "=dials_afresh").replace("connect_timeout=2", "");

@@ -1,7 +1,7 @@
 /**
- * What the specification (docs/failover.md, "The ground") takes for granted of PostgreSQL, a test
- * on the real server each. A test that fails here with a new version of PostgreSQL means that a
- * step of a recovery has to be thought over, not that the test has to be.
+ * Verifies on a real server each assumption about PostgreSQL that the specification makes
+ * (docs/failover.md, "The ground"). If one of these tests fails with a new PostgreSQL version,
+ * reconsider the recovery step that relies on it instead of changing the test.
  */
 @NullMarked
 package io.pgbaton.lab.postgresfacts;

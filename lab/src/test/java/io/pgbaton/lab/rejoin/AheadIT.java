@@ -16,7 +16,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A standby that has more than the new primary is rebuilt without a hand, on four real nodes. */
+/**
+ * Tests on four real nodes that a standby that is ahead of the new primary is recloned
+ * automatically.
+ */
 class AheadIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -27,7 +30,7 @@ class AheadIT {
     private static final AdoptedLab CLUSTER =
             new AdoptedLab(lab -> lab.withoutPools(4).newestPostgres());
 
-    /** It got what no other standby did, and was frozen while that was decided without it. */
+    /** The standby received WAL that no other standby did, and was frozen during the failover. */
     @Test
     void shouldRecloneAStandbyThatHasMoreThanTheNewPrimary() {
         // Given

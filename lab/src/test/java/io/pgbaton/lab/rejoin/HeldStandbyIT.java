@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** pg4 replays with a delay, or not at all, while the primary changes. */
+/** Tests failovers and switchovers while the standby pg4 has delayed or paused WAL replay. */
 @Tag("long-recovery")
 class HeldStandbyIT {
 
@@ -198,7 +198,9 @@ class HeldStandbyIT {
         awaitTrue(HELD, "NOT " + exists(table));
     }
 
-    /** Its replay crosses each fork, and each delayed marker, by itself. */
+    /**
+     * The standby replays past each timeline fork, and each delayed marker, without intervention.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldCatchUpByItselfAfterAShortDelay(boolean promotable) {
@@ -278,7 +280,10 @@ class HeldStandbyIT {
         awaitStreaming();
     }
 
-    /** Drops a table that the delayed standby keeps. */
+    /**
+     * Delays replay on pg4 by an hour, then drops a table on the primary, so that only pg4 still
+     * has it.
+     */
     private static void delayAndDrop(String table) {
         create(table);
         set(HELD, "recovery_min_apply_delay", "1h");
@@ -306,7 +311,7 @@ class HeldStandbyIT {
         awaitTrue(HELD, "NOT " + exists(table));
     }
 
-    /** Has every promotable node remove the WAL that no slot keeps. */
+    /** Makes every promotable node remove the WAL that no replication slot retains. */
     private static void removeOldWal() {
         PostgresServer primary = lab.node(topology().primary());
         primary.asSuperuser("SELECT pg_switch_wal();\nCHECKPOINT;\n".repeat(6));
@@ -370,7 +375,10 @@ class HeldStandbyIT {
         return "t".equals(value(node, condition));
     }
 
-    /** The error's message while the node restarts. */
+    /**
+     * Returns the value of an SQL expression, or the error message if the query fails, as it does
+     * while the node restarts.
+     */
     private static String value(String node, String expression) {
         try (Connection connection = lab.node(node).connect(Role.CONTROL, "postgres");
                 Statement statement = connection.createStatement();

@@ -18,20 +18,26 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A standby is lost, then the primary: the last one is promoted, and closed until one is back. */
+/**
+ * Tests the loss of one standby and then the primary. The last node is promoted, but serves no
+ * clients until another node is back.
+ */
 class LastVoterIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
 
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 
-    /** The other classes of this lab have a rule that is patient, and rebuild nothing unasked. */
+    /**
+     * Restores the default cluster file. The other classes that share this lab expect a longer
+     * shrinkAfter and no automatic reclone.
+     */
     @AfterEach
     void declareAsUsual() {
         LabAdoption.reapply(CLUSTER.lab(), UnaryOperator.identity());
     }
 
-    /** H5: the old primary is the only one that could acknowledge the marker. */
+    /** H5: the old primary is the only node that can acknowledge the new epoch's marker. */
     @Test
     void shouldSealThePromotionOfTheLastVoterOnceTheOldPrimaryFollowsIt() {
         // Given

@@ -23,8 +23,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * H7: what becomes of a candidate that was killed in mid-promotion [T10]. A promotion can be held
- * there on the first timeline only, and the first of these tests leaves the cluster on it.
+ * Tests H7: the recovery of a candidate that was killed in the middle of its promotion [T10]. The
+ * tests can block a promotion at that point only on timeline 1, so the test that leaves the cluster
+ * on timeline 1 runs first.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MidPromotionIT {
@@ -62,8 +63,8 @@ class MidPromotionIT {
     }
 
     /**
-     * Nobody may promote or revoke it any more, and the rule needs both standbys: the old primary
-     * takes the role back, and it is rebuilt behind that.
+     * The candidate can no longer be promoted or revoked, and the quorum rule needs both standbys.
+     * The old primary is therefore re-adopted, and the candidate is recloned from it.
      */
     @Test
     @Order(1)
@@ -91,7 +92,10 @@ class MidPromotionIT {
         LabAdoption.reapply(CLUSTER.lab(), UnaryOperator.identity());
     }
 
-    /** Its host dies after the signal file is gone, and before it is on the new timeline. */
+    /**
+     * Kills the primary, then kills the candidate's host after standby.signal is removed and before
+     * the timeline switch. Returns the candidate's name.
+     */
     private static String killCandidateInMidPromotion(Topology before) throws IOException {
         List<String> standbys = List.copyOf(before.rule().voters());
         for (String standby : standbys) {
@@ -123,8 +127,9 @@ class MidPromotionIT {
     }
 
     /**
-     * What holds a promotion between the removal of the signal file and the new timeline: the old
-     * one's history is opened then, the first has none, and a pipe's reader waits for a writer.
+     * Returns the path of the history file of timeline 1, which normally does not exist. PostgreSQL
+     * opens it between removing standby.signal and switching timelines, so a named pipe at this
+     * path blocks the promotion there.
      */
     private static Path historyOfTheFirstTimeline(String node) {
         return data(node).resolve("pg_wal/00000001.history");

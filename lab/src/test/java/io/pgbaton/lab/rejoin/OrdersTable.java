@@ -7,7 +7,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** A table of database orders with one number a row, which a test reaches past the pools. */
+/**
+ * A test table with one integer column in the database orders, accessed directly instead of through
+ * a pool.
+ */
 record OrdersTable(String name) {
 
     void createOn(PostgresServer primary) {
@@ -28,7 +31,7 @@ record OrdersTable(String name) {
                 == 1;
     }
 
-    /** So many rows, acknowledged. */
+    /** Inserts the given number of rows, and waits for each commit to be acknowledged. */
     void insert(PostgresServer primary, int rows) throws SQLException {
         try (Connection connection = primary.connect(Role.APP, "orders");
                 Statement statement = connection.createStatement()) {
@@ -38,7 +41,10 @@ record OrdersTable(String name) {
         }
     }
 
-    /** So many rows, each on a thread of its own, none of them ever acknowledged. */
+    /**
+     * Starts the given number of inserts, each on its own thread, whose commits are expected never
+     * to be acknowledged.
+     */
     void insertInVain(PostgresServer primary, int rows) {
         for (int i = 0; i < rows; i++) {
             Thread.ofVirtual().start(() -> insert(primary));
@@ -49,11 +55,11 @@ record OrdersTable(String name) {
         try {
             insert(primary, 1);
         } catch (SQLException e) {
-            // As it has to be: its host was killed.
+            // Expected: the primary's host was killed.
         }
     }
 
-    /** How many inserts wait for a standby. */
+    /** Returns the number of inserts that are waiting for a synchronous standby. */
     long waitingOn(PostgresServer primary) {
         return count(
                 primary,

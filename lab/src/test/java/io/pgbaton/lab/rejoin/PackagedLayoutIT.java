@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A killed primary as packages lay it out, or people do: configuration elsewhere, the log on
- * another disk, the data directory a mount point, and what runs before the server is root's.
+ * Tests the rejoin of a killed primary with a layout typical of packages and production hosts: the
+ * configuration is outside the data directory, WAL is on another disk, the data directory is a
+ * mount point, and {@code node prepare} runs as root.
  */
 class PackagedLayoutIT {
 
@@ -69,7 +70,7 @@ class PackagedLayoutIT {
         Health.await(CLUSTER.lab());
     }
 
-    /** As root, which Debian's unit runs it as. */
+    /** Runs {@code pgbaton node prepare} as root, as the systemd unit on Debian does. */
     private static String prepare(String node, Path data) {
         List<String> words =
                 new ArrayList<>(

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Old primaries come back without a hand: killed, prepared, started, voters again. */
+/**
+ * Tests that a killed primary rejoins automatically: it is prepared, starts as a standby, and
+ * becomes a voter again.
+ */
 class RejoinIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -38,7 +41,7 @@ class RejoinIT {
         killPrimaries(3);
     }
 
-    /** Each has been a standby, then a primary, and a standby again. */
+    /** Runs enough rounds for each node to go from standby to primary and back to standby. */
     @Test
     @Tag("long-recovery")
     void shouldDoSoRoundAfterRound() {
@@ -69,7 +72,9 @@ class RejoinIT {
         }
     }
 
-    /** Starts it as its host would; how long it took until commits may count on it. */
+    /**
+     * Restarts a node as its host would at boot, and returns the time until it is a voter again.
+     */
     private static Duration back(String node) {
         long began = System.nanoTime();
         CLUSTER.lab().restart(node);
@@ -80,7 +85,10 @@ class RejoinIT {
         return Duration.ofNanos(System.nanoTime() - began);
     }
 
-    /** It has flushed what no standby has received, and so nobody was told of. */
+    /**
+     * The primary has flushed commits that no standby received, and that were therefore never
+     * acknowledged.
+     */
     @Test
     void shouldRewindAPrimaryThatDivergedAndTellWhatItLost() throws IOException {
         // Given
@@ -123,7 +131,10 @@ class RejoinIT {
         Await.until("it to be told", SOON, () -> told(after, primary));
     }
 
-    /** Empty ones, as a busy server has them; {@code pg_waldump} may come upon them first. */
+    /**
+     * Creates empty future WAL segments, like the preallocated ones on a busy server. {@code
+     * pg_waldump} may open one of these first.
+     */
     private static void makeSegmentsAhead(String node) throws IOException {
         Path wal = CLUSTER.lab().run().of(node).resolve("data/pg_wal");
         Path newest;

@@ -65,7 +65,7 @@ class RestTest {
         assertThat(each).containsExactly(new Cost("a", 5, 5, 2));
     }
 
-    /** One that holds this test's own process. */
+    /** Creates a fake cgroup that contains this test's process and reports the given CPU time. */
     private Cgroup host(String name, long micros) throws IOException {
         Path host = Files.createDirectory(folder.resolve(name));
         Files.writeString(host.resolve("cpu.stat"), "usage_usec " + micros + "\n");

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The rule follows its voters and the cluster file, on four real nodes with {@code ANY 2}. */
+/**
+ * Tests that the quorum rule adapts to lost voters and to changes of the cluster file, on four real
+ * nodes with {@code ANY 2}.
+ */
 class RuleIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -47,8 +50,8 @@ class RuleIT {
     }
 
     /**
-     * Somebody else's copy of the log, as Barman keeps one: it says that it has flushed something,
-     * and lags by up to a segment. It ends when its stream does.
+     * Starts pg_receivewal as a third-party WAL archiver, like Barman's. It reports a flush
+     * position, lags by up to one segment, and exits when its connection ends.
      */
     private static Process archiver(PostgresServer primary) {
         Path folder = lab.run().make(lab.run().of("archiver"));
@@ -118,7 +121,7 @@ class RuleIT {
         write();
     }
 
-    /** By {@code pgbaton apply} of a file with a node less, and with it again. */
+    /** Applies a cluster file without one of the nodes, then the original file again. */
     @Test
     void shouldFollowTheFileWhileItRuns() {
         // Given
@@ -154,7 +157,10 @@ class RuleIT {
                                 && topology().rule().n() == 2);
     }
 
-    /** Returns only when the rule's voters have it. */
+    /**
+     * Commits a row. Returns only after the voters required by the quorum rule have acknowledged
+     * it.
+     */
     private static void write() {
         try (Connection connection = primary().connect(Role.APP, "orders");
                 Statement statement = connection.createStatement()) {

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code whenShort: degrade} on real servers: writes go on without any standby, and wait again. */
+/**
+ * Tests {@code whenShort: degrade} on real servers: writes continue without any standby, and become
+ * synchronous again when one returns.
+ */
 @RecordsAotCaches
 class WhenShortIT {
 
@@ -68,7 +71,10 @@ class WhenShortIT {
         assertThat(LabAdoption.cli(lab, "status")).contains("ANY 1 of");
     }
 
-    /** The last voter serves at once; the others come back behind it. */
+    /**
+     * The last voter accepts writes immediately after its promotion; the other nodes rejoin as its
+     * standbys.
+     */
     @Test
     void shouldServeWithTheLastStandbyAlone() {
         // Given

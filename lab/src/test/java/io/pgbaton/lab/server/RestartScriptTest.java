@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the script tells whoever runs it, here of nodes that do not run. */
+/** Tests the error messages of the lab's restart script, using nodes that are not running. */
 class RestartScriptTest {
 
     private @TempDir Path folder;
@@ -40,7 +40,7 @@ class RestartScriptTest {
                                 + folder.resolve("logs/pg9.log"));
     }
 
-    /** Its process id is another process's by now, which must live on. */
+    /** The node's process ID now belongs to another process, which must not be killed. */
     @Test
     void shouldTellThatTheNodeCouldNotBePreparedAndKillNobody() throws Exception {
         // Given

@@ -3,14 +3,14 @@ package io.pgbaton.lab.sites;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.Site;
 
-/** What befalls a planned move from site a to b. */
+/** A fault that interrupts a planned switchover from site a to site b. */
 enum Interruption {
     OLD_PRIMARY_KILLED,
     COORDINATOR_OF_A_KILLED,
     COORDINATOR_OF_B_KILLED,
     LINK_CUT;
 
-    /** Strikes, and undoes it once it was felt. */
+    /** Injects the fault, and removes it once it has taken effect. */
     void strikeAndMend(Lab lab, String oldPrimary) {
         switch (this) {
             case OLD_PRIMARY_KILLED -> {

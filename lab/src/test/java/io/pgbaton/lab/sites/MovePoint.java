@@ -7,16 +7,22 @@ import io.pgbaton.lab.Site;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import java.util.Optional;
 
-/** A point of a planned move from site a to b. It is seen from outside, and so a little late. */
+/**
+ * A stage of a planned switchover from site a to site b. Tests detect it by polling, and therefore
+ * slightly late.
+ */
 enum MovePoint {
-    /** Site a has begun a journal. */
+    /** Site a has started a journal. */
     JOURNAL_AT_A,
-    /** The old primary's last commit has reached a standby beside it. */
+    /** The old primary's last commit has reached a standby at the same site. */
     ROW_WRITTEN,
-    /** Site b has begun a journal. */
+    /** Site b has started a journal. */
     JOURNAL_AT_B;
 
-    /** What is another value from this point on; empty while there is none to be had. */
+    /**
+     * Returns a value that changes when this stage is reached, or empty if the value is not
+     * available.
+     */
     Optional<String> sign(SitesCluster cluster, Topology before) {
         return switch (this) {
             case JOURNAL_AT_A -> journal(cluster, Site.A);

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a node has, asked past the pools; an answer is empty where the node gives none. */
+/** Queries a node's data directly, bypassing the pools. A result is empty if the query fails. */
 record NodeData(PostgresServer node) {
 
-    /** A digest of all that clients wrote. */
+    /** Returns a digest of all rows that the clients wrote. */
     Optional<String> clientRows() {
         return ask(
                 Role.APP,
@@ -24,7 +24,7 @@ record NodeData(PostgresServer node) {
                 "SELECT md5(string_agg(id::text, ',' ORDER BY id)) FROM pgbaton_load");
     }
 
-    /** All rows of the table in which a planned move is written. */
+    /** Returns all rows of pgbaton.site, the table that records planned site switchovers. */
     Optional<String> siteRows() {
         return ask(
                 Role.CONTROL,
@@ -32,7 +32,7 @@ record NodeData(PostgresServer node) {
                 "SELECT coalesce(string_agg(s::text, ' ' ORDER BY s::text), '') FROM pgbaton.site s");
     }
 
-    /** Whether it answers, and has none of pgbaton's replication slots. */
+    /** Returns whether the node is reachable and has none of pgbaton's replication slots. */
     boolean hasNoSlots() {
         return ask(
                         Role.CONTROL,
@@ -41,7 +41,7 @@ record NodeData(PostgresServer node) {
                 .equals(Optional.of("0"));
     }
 
-    /** Whether it sends WAL to one of these standbys. */
+    /** Returns whether the node sends WAL to any of the given standbys. */
     boolean feedsAnyOf(List<String> standbys) {
         return ask(
                         Role.CONTROL,
@@ -51,7 +51,7 @@ record NodeData(PostgresServer node) {
                 .isPresent();
     }
 
-    /** Makes a table in a commit that waits for no standby. */
+    /** Creates a table in a commit that does not wait for any standby. */
     void createLocally(String table) throws SQLException {
         try (Connection connection = node.connect(Role.APP, "orders");
                 Statement statement = connection.createStatement()) {
@@ -65,7 +65,7 @@ record NodeData(PostgresServer node) {
                 .map("t"::equals);
     }
 
-    /** The copies of earlier data that stand beside its data directory. */
+    /** Returns the copies of earlier data that are kept next to the node's data directory. */
     List<Path> keptFolders() throws IOException {
         try (Stream<Path> beside = Files.list(node.run().of(node.name()))) {
             return beside.filter(path -> path.getFileName().toString().contains("pgbaton-kept"))

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** One repository, and a backup-scheduler at each site. */
+/** Tests backups with two sites that share one repository and have one backup-scheduler each. */
 @Tag("long-sites")
 class SiteBackupIT {
     @RegisterExtension

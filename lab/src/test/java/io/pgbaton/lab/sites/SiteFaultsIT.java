@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Two sites that are 20 ms apart, and what goes wrong between them. */
+/** Tests faults in and between two sites that are 20 ms apart. */
 @Tag("long-sites")
 class SiteFaultsIT {
     private static final int MOVES = 10;
@@ -67,7 +67,9 @@ class SiteFaultsIT {
         assertThat(SITES.recloned()).isEmpty();
     }
 
-    /** pg_rewind alone takes two timelines of one number for the same. */
+    /**
+     * pg_rewind on its own cannot distinguish two different timelines that have the same number.
+     */
     @Test
     void shouldEndWithEqualRowsWhenBothSitesBeganTheSameTimeline() {
         // Given
@@ -162,7 +164,7 @@ class SiteFaultsIT {
         assertThat(SITES.recloned()).containsAll(Site.B.nodes());
     }
 
-    /** On each node of site a, as far as no slot keeps it. */
+    /** Makes each node of site a remove the WAL that no replication slot retains. */
     private static void removeOldWal(SiteClients clients, String primary) {
         for (int segment = 0; segment < SEGMENTS; segment++) {
             SITES.lab().node(primary).asSuperuser("SELECT pg_switch_wal();\nCHECKPOINT;\n");
@@ -171,7 +173,10 @@ class SiteFaultsIT {
         }
     }
 
-    /** It was replaced, and that is no lost etcd. */
+    /**
+     * The old site has been superseded, so its empty etcd must not be treated as an ordinary loss
+     * of etcd's data.
+     */
     @Test
     void shouldFollowWhenTheOldSiteReturnsWithAnEmptyEtcd() {
         // Given

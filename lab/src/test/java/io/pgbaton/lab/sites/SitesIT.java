@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A second data centre, on real servers. The order only saves a move back to site a. */
+/**
+ * Tests a cluster with two sites on real servers. The tests are ordered only to avoid an extra
+ * switchover back to site a.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SitesIT {
 

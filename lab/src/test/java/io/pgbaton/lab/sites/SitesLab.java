@@ -28,8 +28,9 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * The lab of two sites that the tests of a class share. Each begins with a whole cluster, whichever
- * site serves; after one that failed, the next gets a new lab.
+ * A JUnit extension that provides one two-site lab for all tests of a class. Each test starts with
+ * a healthy cluster, in which either site may be active. After a failed test, the next one gets a
+ * new lab.
  */
 final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     static final Duration SOON = Duration.ofMinutes(2);
@@ -46,7 +47,7 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
     public void beforeEach(ExtensionContext context) {
         if (running == null) {
             running = builder.start();
-            // As PostgreSQL comes: only slots keep WAL.
+            // Use PostgreSQL's default, so that only replication slots retain WAL.
             running.nodes()
                     .forEach(
                             node ->
@@ -87,12 +88,15 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
         return new SitesCluster(lab());
     }
 
-    /** Which site serves the whole cluster. */
+    /** Returns the active site. */
     Site serving() {
         return Site.of(cluster().topology(Site.A).primary());
     }
 
-    /** Has site a serve, which has the nodes for a failover of its own. */
+    /**
+     * Makes site a the active site and returns its topology. Only site a has enough nodes for a
+     * local failover.
+     */
     Topology servingAtA() {
         if (serving() != Site.A) {
             cluster().cli(Site.A, "site", "take");
@@ -101,7 +105,10 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
         return cluster().topology(Site.A);
     }
 
-    /** Forces a site to serve, with the word that the other is off; returns its topology. */
+    /**
+     * Forces a site to become active, declaring that the other site is fenced, and returns the new
+     * topology.
+     */
     Topology force(Site site) {
         cluster()
                 .cli(
@@ -117,7 +124,10 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
         return cluster().topology(site);
     }
 
-    /** Waits until the site of a primary has sealed a later epoch, and returns that topology. */
+    /**
+     * Waits until the site of the given topology's primary has sealed a later epoch, and returns
+     * the new topology.
+     */
     Topology awaitEpochAfter(Topology before) {
         Site site = Site.of(before.primary());
         await(
@@ -132,13 +142,16 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
                 () -> cluster().etcd(site).get(Key.alert(CLUSTER, alert, CLUSTER)).isPresent());
     }
 
-    /** The names of the nodes that take writes. */
+    /** Returns the names of the nodes that accept writes. */
     List<String> writable() {
         return new ClusterInspector(lab().nodes())
                 .writable().stream().map(PostgresServer::name).toList();
     }
 
-    /** The nodes that were copied anew during this test, by the records of their own sites. */
+    /**
+     * Returns the nodes that were recloned during this test, according to the records at their own
+     * sites.
+     */
     List<String> recloned() {
         return Stream.of(Site.values())
                 .flatMap(
@@ -152,7 +165,10 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
                 .toList();
     }
 
-    /** Moves the write role under load: no statement fails, and nothing is lost or left behind. */
+    /**
+     * Switches over to the given site under load. Asserts that no statement fails, no write is
+     * lost, no node is recloned, and no unfinished epoch or replication slot is left behind.
+     */
     void assertMovesTo(Site site) {
         PostgresServer old = lab().node(cluster().topology(site.other()).primary());
         PlannedMove move = PlannedMove.to(site, cluster());
@@ -165,7 +181,9 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
         await("the slots on " + old.name() + " to go", () -> new NodeData(old).hasNoSlots());
     }
 
-    /** Waits until all nodes have the same rows of the clients, who have to be stopped. */
+    /**
+     * Waits until the clients' rows are identical on all nodes. The clients must have been stopped.
+     */
     void awaitEqualRows() {
         await(
                 "equal rows on all nodes",
@@ -183,7 +201,7 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
         Await.until(what, SOON, Duration.ofMillis(100), condition);
     }
 
-    /** Whether a node has kept data aside during this test. */
+    /** Returns whether a node kept a copy of its old data when it rejoined during this test. */
     boolean keptSince(String node) {
         return cluster()
                 .etcd(Site.of(node))

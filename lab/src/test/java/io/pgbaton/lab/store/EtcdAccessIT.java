@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An etcd that asks for certificates, and for a password. */
+/** Tests access to an etcd that requires client certificates and a password. */
 class EtcdAccessIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -87,7 +87,7 @@ class EtcdAccessIT {
         assertRefused(nobody, "127.0.0.41:2379 does not take this client's certificate");
     }
 
-    /** Tokens are gone when a member has restarted. */
+    /** An etcd member forgets its authentication tokens when it restarts. */
     @Test
     void shouldLogInAndAgainWhenItsLoginIsForgotten(@TempDir Path folder) throws Exception {
         // Given
@@ -163,7 +163,10 @@ class EtcdAccessIT {
         return Files.writeString(file, text + "\n");
     }
 
-    /** On a busy machine a JVM's first handshake outlasts the store's patience. */
+    /**
+     * Asserts that the connection is rejected with the given message. Retries, because a JVM's
+     * first TLS handshake can exceed the client's timeout on a busy machine.
+     */
     private static void assertRefused(TlsFiles files, String words) {
         try (Store store = connect(new EtcdAccess(files, null))) {
             await().untilAsserted(

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Three members of etcd that all tests of a class share. Each test begins with all of them up and
- * leaves them so, whatever it did to them. Use it as a static field with
+ * A JUnit extension that provides three etcd members for all tests of a class. Each test starts
+ * with all members running, and they are restored after it. Declare it as a static field with
  * {@code @RegisterExtension}.
  */
 final class EtcdLab
@@ -67,19 +67,19 @@ final class EtcdLab
         return Objects.requireNonNull(running, "the lab is not started yet");
     }
 
-    /** A store over all members, closed after the test. */
+    /** Returns a client for all members, which is closed after the test. */
     EtcdStore connect() {
         EtcdStore store = EtcdStore.connect(List.of(lab().etcdEndpoints().split(",")));
         connected.add(store);
         return store;
     }
 
-    /** The name of a cluster that no other test writes to. */
+    /** Returns a cluster name that no other test uses. */
     String cluster() {
         return "c" + names++;
     }
 
-    /** The lab's host that etcd's leader is on. */
+    /** Returns the name of the lab host that runs etcd's leader. */
     String leader(EtcdStore store) {
         String address =
                 await().atMost(SOON)

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Leases over three members of etcd, and the election that rests on one. */
+/** Tests leases on a three-member etcd cluster, and the leader election that is based on them. */
 class EtcdLeaseIT {
 
     private static final Duration TTL = Duration.ofSeconds(3);
@@ -39,7 +39,7 @@ class EtcdLeaseIT {
 
     @Test
     void shouldKeepALeaseWhileTheLeaderDies() {
-        // Given: longer than any election on a busy machine takes
+        // Given: a TTL longer than any etcd election takes on a busy machine
         Duration ttl = Duration.ofSeconds(15);
         AtomicBoolean lost = new AtomicBoolean();
         try (Lease lease = store.lease(ttl)) {
@@ -49,7 +49,7 @@ class EtcdLeaseIT {
             // When
             ETCD.lab().kill(ETCD.leader(store));
 
-            // Then: it is renewed with the next leader
+            // Then: the lease is renewed through the new etcd leader
             await().atMost(SOON)
                     .ignoreException(StoreUnavailable.class)
                     .untilAsserted(() -> assertThat(store.get(suspicion)).isPresent());
@@ -132,7 +132,7 @@ class EtcdLeaseIT {
 
         @Override
         public void onLost() {
-            // The tokens tell.
+            // Nothing to record: the test compares the tokens.
         }
     }
 }

@@ -14,7 +14,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The store over three members of etcd that die, hang and vanish. */
+/**
+ * Tests the etcd client while members of a three-member cluster are killed, frozen or partitioned.
+ */
 class EtcdOutageIT {
 
     @RegisterExtension private static final EtcdLab ETCD = new EtcdLab();
@@ -69,7 +71,7 @@ class EtcdOutageIT {
                         .orElseThrow();
         ETCD.lab().freeze(other);
 
-        // When: an election may be under way, if it led by now; after that nothing is in the way
+        // When: any election has ended; one starts if the frozen member had just become the leader
         await().atMost(SOON)
                 .ignoreException(StoreUnavailable.class)
                 .untilAsserted(() -> assertThat(store.get(hold)).isEmpty());
@@ -103,14 +105,14 @@ class EtcdOutageIT {
         // Given
         String host = store.leaderHost().orElseThrow();
 
-        // When: a member that is busy may miss its deadline, and is asked again
+        // When: the request is retried, because a busy member may miss its deadline
         await().atMost(SOON).until(() -> store.moveLeaderAwayFrom(host));
 
         // Then
         await().untilAsserted(() -> assertThat(store.leaderHost()).get().isNotEqualTo(host));
     }
 
-    /** Long enough for whatever is sent again to be told a second time, if it ever is. */
+    /** Waits for 100 more writes, which is long enough for any duplicate watch event to arrive. */
     private static void awaitWrites(Writer writer) {
         int enough = writer.writes() + 100;
         await().atMost(SOON).until(() -> writer.writes() >= enough);

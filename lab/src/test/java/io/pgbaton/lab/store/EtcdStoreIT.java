@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a transaction writes, under which conditions, over three members of etcd. */
+/** Tests the conditions and atomicity of transactions on a three-member etcd cluster. */
 class EtcdStoreIT {
 
     @RegisterExtension private static final EtcdLab ETCD = new EtcdLab();

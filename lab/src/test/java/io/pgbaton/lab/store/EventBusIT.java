@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Events through a broker that dies, hangs and comes back. */
+/** Tests event delivery while the Kafka broker is killed, frozen and restarted. */
 class EventBusIT {
 
     private static final Duration SOON = Duration.ofSeconds(40);
@@ -118,7 +118,9 @@ class EventBusIT {
                 .untilAsserted(() -> assertThat(heard).hasSizeGreaterThanOrEqualTo(1_000));
     }
 
-    /** Otherwise it keeps the broker from the processor that this would need to be quick. */
+    /**
+     * A busy-looping producer would take CPU time away from the broker and slow it down further.
+     */
     @Test
     void shouldCostLittleWhileTheBrokerIsSlow() {
         // Given
@@ -139,7 +141,7 @@ class EventBusIT {
         assertThat(processorTime().minus(before)).isLessThan(Duration.ofSeconds(3));
     }
 
-    /** What Kafka's producers of this process have taken. */
+    /** Returns the CPU time used by this process's Kafka producer threads. */
     private static Duration processorTime() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         return Duration.ofNanos(
@@ -150,7 +152,7 @@ class EventBusIT {
                         .sum());
     }
 
-    /** The topics are there and the follower stands at their ends. */
+    /** Waits until the topics exist and the follower has read them to the end. */
     private void awaitContact() {
         await().atMost(SOON)
                 .untilAsserted(

@@ -45,8 +45,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A broker that creates topics automatically and has an authorizer. pgbaton logs in on a listener
- * of its own; the test administers the broker through the usual one, as a superuser.
+ * Tests topic setup on a broker that creates topics automatically and has an authorizer. pgbaton
+ * logs in on a separate listener; the test administers the broker as a superuser on the default
+ * one.
  */
 @Tag("long-kafka")
 @SuppressWarnings("NullAway.Init")

@@ -15,14 +15,16 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An etcd that gets very little CPU, as on an overloaded machine. */
+/**
+ * Tests the etcd client with an etcd that gets very little CPU time, as on an overloaded machine.
+ */
 class SlowEtcdIT {
 
     @Test
     void shouldCommitAgainAfterEtcdHasBecomeSlow() {
         try (Lab lab = Lab.builder().etcd(1).start();
                 EtcdStore store = EtcdStore.connect(List.of(lab.etcdEndpoints()))) {
-            // Given: the store has seen fast answers
+            // Given: the client has seen fast responses
             await().atMost(SOON).until(() -> store.health().quorum());
 
             // When
@@ -35,7 +37,7 @@ class SlowEtcdIT {
         }
     }
 
-    /** Each transaction is sent just after etcd was stopped for half a second. */
+    /** Commits three transactions, each sent just after etcd was frozen for half a second. */
     private static void commitWhileItHangs(EtcdStore store, SlowHost slow) {
         for (int i = 0; i < 3; i++) {
             int round = slow.rounds();

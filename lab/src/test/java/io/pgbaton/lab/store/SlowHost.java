@@ -6,7 +6,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Lets a host work for a hundredth of the time, until it is closed. */
+/**
+ * Slows a host down until closed, by repeatedly freezing it for 500 ms and letting it run for 10
+ * ms.
+ */
 final class SlowHost implements AutoCloseable {
 
     private static final int HANGS_MILLIS = 500;
@@ -23,7 +26,7 @@ final class SlowHost implements AutoCloseable {
         timer.execute(this::hang);
     }
 
-    /** How often it has hung. */
+    /** Returns how many times the host has been frozen. */
     int rounds() {
         return rounds.get();
     }

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Writes one key again and again, reads back on doubt, and remembers what was written. */
+/**
+ * Writes one etcd key repeatedly and records the revisions. Reads the key back when the outcome of
+ * a write is unknown.
+ */
 final class Writer implements AutoCloseable {
 
     private final Store store;
@@ -27,12 +30,12 @@ final class Writer implements AutoCloseable {
         this.thread = Thread.ofVirtual().start(this::run);
     }
 
-    /** How many writes went through so far. */
+    /** Returns the number of successful writes so far. */
     int writes() {
         return written.size();
     }
 
-    /** The revisions of all writes that went through, in order. */
+    /** Stops writing, and returns the revisions of all successful writes in order. */
     List<Long> stop() throws InterruptedException {
         stopped = true;
         thread.join();
@@ -51,7 +54,7 @@ final class Writer implements AutoCloseable {
                 write(new Hold(Hold.Kind.OPERATOR, "me", "write " + i++, Instant.EPOCH, null));
                 Thread.sleep(5);
             } catch (StoreUnavailable e) {
-                // No quorum for the moment: tried again.
+                // etcd has no quorum at the moment; retry.
             } catch (InterruptedException e) {
                 return;
             }

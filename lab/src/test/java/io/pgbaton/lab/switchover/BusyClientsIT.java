@@ -34,14 +34,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Switchovers while clients hold transactions or connections that do not end by themselves. */
+/** Tests switchovers while clients hold long-running transactions or connections. */
 class BusyClientsIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
 
     @RegisterExtension static final SharedLab ADOPTED = new SharedLab();
 
-    /** PgBouncer keeps it in session mode, although its pool is in transaction mode. */
+    /**
+     * PgBouncer handles a replication connection in session mode, even if its pool is in
+     * transaction mode.
+     */
     @Test
     void shouldNotWaitForAReplicationConnectionThroughThePool() throws SQLException {
         // Given

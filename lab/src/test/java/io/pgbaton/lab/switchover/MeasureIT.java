@@ -27,10 +27,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** {@code pgbaton switchover --measure} on real servers. */
+/** Tests {@code pgbaton switchover --measure} on real servers. */
 class MeasureIT {
 
-    /** The second commit of writer 1 takes away the row of its first, which was acknowledged. */
+    /**
+     * Installs a trigger that simulates a lost write: the second commit of writer 1 deletes the row
+     * of its first, acknowledged commit.
+     */
     private static final String THIEF =
             """
             \\connect orders
@@ -158,7 +161,7 @@ class MeasureIT {
         assertThat(ADOPTED.etcd().get(key)).isEqualTo(before);
     }
 
-    /** What it prints before it ends with status 1. */
+    /** Runs a measurement that must exit with status 1, and returns its output. */
     private static String failing(String door, String... options) {
         LabFailure failure = catchThrowableOfType(LabFailure.class, () -> measure(door, options));
         assertThat(failure).hasMessageContaining("ended with status 1");

@@ -36,7 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Planned switchovers on real servers, under load: done, rolled back, and left by their decider.
+ * Tests planned switchovers on real servers under load: completed, rolled back, and interrupted by
+ * the decider's death.
  */
 class SwitchoverIT {
 
@@ -131,8 +132,9 @@ class SwitchoverIT {
     }
 
     /**
-     * The early transaction holds the switchover up before it begins; the late one begins
-     * meanwhile, and is not waited for until the pools pause.
+     * Asserts that a late transaction causes a rollback. The early transaction delays the start of
+     * the switchover. The late one begins during that delay, so the switchover first waits for it
+     * when the pools pause.
      */
     private static void assertRolledBack(String why, Connection early, Connection late)
             throws SQLException {
@@ -182,7 +184,10 @@ class SwitchoverIT {
         }
     }
 
-    /** Where the logins cannot be tested, a host name in pg_hba.conf leaves them unknown. */
+    /**
+     * Without the login test function, a host name in pg_hba.conf means that the pre-flight checks
+     * cannot tell whether replication logins would succeed.
+     */
     @Test
     void shouldGiveTheRoleBackWhereNobodyCanFollowTheCandidate() throws IOException {
         // Given
@@ -201,7 +206,7 @@ class SwitchoverIT {
                                 .formatted(Role.REPLICATION.user())
                         + before);
         lab.node(to).asSuperuser("SELECT pg_reload_conf()");
-        // It was promoted, so its data are replaced.
+        // The candidate is promoted before the rollback, so it must be recloned.
         LabAdoption.reapply(lab, yaml -> yaml + "  rejoin: { reclone: automatic }\n");
         try (LoadClient load = ADOPTED.load()) {
             Await.until(
@@ -222,7 +227,7 @@ class SwitchoverIT {
             assertThat(ended.reason()).contains("nobody can follow " + to);
             ADOPTED.assertWritesGoOn(load, from);
         } finally {
-            // It keeps its own settings, whatever becomes of its data.
+            // The candidate keeps its pg_hba.conf even when it is recloned, so restore the file.
             Await.until(to + " to be a standby again", SOON, () -> isStandby(to));
             Files.writeString(access, before);
             lab.node(to).asSuperuser("SELECT pg_reload_conf()");
@@ -233,7 +238,7 @@ class SwitchoverIT {
         }
     }
 
-    /** Not while it is down, or has no data. */
+    /** Returns whether a node is in recovery. Returns false while it is down or has no data. */
     private static boolean isStandby(String node) {
         try (Connection connection = lab.node(node).connect(Role.CONTROL, "postgres");
                 Statement statement = connection.createStatement();
@@ -261,7 +266,7 @@ class SwitchoverIT {
         lab.start(decider);
     }
 
-    /** Restarted by the decider, rewound on the way, it follows, and is a voter again. */
+    /** Waits until the old primary has been restarted and rewound, and is a voter again. */
     private static void awaitStandby(String node) {
         Await.until(
                 node + " to be a voter again",
@@ -294,7 +299,10 @@ class SwitchoverIT {
                         LabFailure.class, failure -> assertThat(failure.advice()).contains(why));
     }
 
-    /** Orders one; false where it was over before this looked. */
+    /**
+     * Requests a switchover, and returns whether it was observed after it had begun to change
+     * nodes. Returns false if it finished first.
+     */
     private static boolean caught() {
         SwitchoverOrder.give(lab, topology().primary());
         AtomicBoolean caught = new AtomicBoolean();

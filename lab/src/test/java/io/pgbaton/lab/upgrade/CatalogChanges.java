@@ -3,11 +3,12 @@ package io.pgbaton.lab.upgrade;
 import java.util.List;
 
 /**
- * Things of every kind that a database can have, and changes of them that no replication carries.
+ * SQL that creates every kind of database object, and schema changes to them, which logical
+ * replication does not replicate.
  */
 final class CatalogChanges {
 
-    /** For database {@code orders}, before the copy is made. */
+    /** Creates the objects. Run in the database {@code orders} before the upgrade copies it. */
     static final String BEFORE =
             """
             create schema kinds;
@@ -44,7 +45,10 @@ final class CatalogChanges {
             reset search_path;
             """;
 
-    /** Each can be made alone, and all of them in this order; with that search path. */
+    /**
+     * The schema changes. Each can run alone, and all can run in this order. They require {@code
+     * search_path = kinds}.
+     */
     static final List<String> ALL =
             """
             alter table item drop column old
@@ -124,7 +128,7 @@ final class CatalogChanges {
 
     private CatalogChanges() {}
 
-    /** All of them, for psql. */
+    /** Returns all changes as one psql script. */
     static String script() {
         return "set search_path = kinds;\n" + String.join(";\n", ALL) + ";\n";
     }

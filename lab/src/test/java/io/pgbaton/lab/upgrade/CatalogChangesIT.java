@@ -13,10 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** What a real server tells of changes in its catalogs, each of which is made and taken back. */
+/**
+ * Tests on a real server that each kind of catalog change is detected and named. Each change is
+ * rolled back afterwards.
+ */
 class CatalogChangesIT {
 
-    /** Those of what all databases share, which database postgres tells. */
+    /** Matches changes to the shared catalogs, which are reported in the database postgres. */
     private static final String SHARED = ".*\\b(role|database|parameter|admin option)\\b.*";
 
     private static Lab lab;
@@ -63,14 +66,17 @@ class CatalogChangesIT {
         assertThat(told.lines().skip(1)).isEmpty();
     }
 
-    /** Otherwise they would be compared once more while clients wait. */
+    /** Otherwise the catalogs would be compared again during the switchover, while clients wait. */
     @Test
     void shouldTakeTheCatalogsForTheSameWhileOnlyRowsChange() {
         // Then
         assertThat(after("orders", "insert into item values (1, 'one')")).isEqualTo("same");
     }
 
-    /** Whether the catalogs look the same at a glance, and then the names of what has changed. */
+    /**
+     * Makes a change and rolls it back. Returns "same" or "other" for the quick catalog comparison,
+     * followed by the names of the changed objects.
+     */
     private static String after(String database, String change) {
         return ask(
                 database,

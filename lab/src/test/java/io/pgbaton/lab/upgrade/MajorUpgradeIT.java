@@ -51,16 +51,15 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A cluster moves to the next major version while clients write, and things go wrong on the way.
- */
+/** Tests a major version upgrade while clients write, with failures along the way. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MajorUpgradeIT {
 
     private static final Duration SOON = Duration.ofMinutes(3);
 
     /**
-     * Of a move, beside {@link State#EXCHANGED}; an even number, so that the old version serves.
+     * The points in an upgrade switchover at which the decider is killed, other than {@link
+     * State#EXCHANGED}. Their number must be even, so that the old version is active at the end.
      */
     private static final List<Enum<?>> FURTHER_BOUNDARIES =
             List.of(
@@ -69,7 +68,7 @@ class MajorUpgradeIT {
                     RecoveryPhase.DONE,
                     State.FOLLOWING);
 
-    /** PostgreSQL tells these conditions in other words once they were dumped and restored. */
+    /** Creates conditions that PostgreSQL prints differently after a dump and restore. */
     private static final String WRITTEN_OTHERWISE =
             """
             create table paid (id int primary key, state varchar(9),
@@ -84,14 +83,14 @@ class MajorUpgradeIT {
             create or replace function gross(net int, vat int default 20) returns int language sql as 'select net + vat';
             """;
 
-    /** Once it is published, by version 18 alone. */
+    /** Creates a table that only PostgreSQL 18 refuses to update once it is published. */
     private static final String UNCHANGEABLE =
             """
             create table post (id int not null, title text, slug text generated always as (lower(title)) stored);
             alter table post replica identity full;
             """;
 
-    /** Rows of these arrive only with some help. */
+    /** Creates objects whose rows or values are replicated only with special handling. */
     private static final String HARD_TO_FOLLOW =
             """
             create role clerk;
@@ -114,7 +113,10 @@ class MajorUpgradeIT {
             """
                     + GROSS;
 
-    /** Several pieces each: by keys whose operators an extension has, and through a parent. */
+    /**
+     * Creates tables that are compared in several chunks: one with a key whose operators come from
+     * an extension, and one with an inheritance child.
+     */
     private static final String HARD_TO_COMPARE =
             """
             create extension ltree;
@@ -153,7 +155,8 @@ class MajorUpgradeIT {
         for (PostgresServer node : LAB.lab().nodes()) {
             OtherMajor next = new OtherMajor(node);
             next.configure();
-            // No more than it asks for: a move that is given up has to do with them, too.
+            // Exactly the required number of slots, which must also suffice for an aborted
+            // switchover.
             Files.writeString(
                     LAB.lab().run().of(next.name()).resolve("postgresql.conf"),
                     "max_replication_slots = 6\n",
@@ -162,7 +165,10 @@ class MajorUpgradeIT {
         JudgedClients.prepare(LAB.lab());
     }
 
-    /** What the next version refuses is told before data are copied, and else afterwards. */
+    /**
+     * Incompatibilities with the new version are reported before the data is copied if possible,
+     * and otherwise afterwards.
+     */
     @Test
     @Tag("long-upgrade")
     @Order(1)
@@ -221,7 +227,7 @@ class MajorUpgradeIT {
                 .doesNotContain("pgbaton");
     }
 
-    /** A host and a decider die while the new side is made. */
+    /** Also kills a host and the decider while the new side is being created. */
     @Test
     @Order(3)
     void shouldRefuseToMoveWhileTheSidesDiffer() {
@@ -285,7 +291,8 @@ class MajorUpgradeIT {
     }
 
     /**
-     * No catalog differs, the replication has no complaint, and nobody has written to a row there.
+     * The catalogs are equal, replication reports no error, and no client has written to a row on
+     * the new side.
      */
     @Test
     @Order(5)
@@ -312,7 +319,10 @@ class MajorUpgradeIT {
         superuser("delete from jobs; update only ledger set note = null where id = 1;");
     }
 
-    /** No catalog has them, or both sides have made the same change. */
+    /**
+     * These blockers are invisible to the catalog comparison: they are in no compared catalog, or
+     * both sides made the same change.
+     */
     @Test
     @Order(6)
     void shouldNameWhatHasComeToStandAgainstIt() {
@@ -352,7 +362,9 @@ class MajorUpgradeIT {
                         """));
     }
 
-    /** What both versions note in other words is the same change all the same. */
+    /**
+     * A change made on both sides counts as equal even if the two versions store it differently.
+     */
     @Test
     @Order(7)
     void shouldHaveNothingAgainstChangesThatBothSidesHave() {
@@ -366,7 +378,7 @@ class MajorUpgradeIT {
                 .doesNotContain("only one side has", "cannot be compared");
     }
 
-    /** A person answers for what differs, and then sees that it was meant. */
+    /** An operator accepts the differences with {@code --agree}, and the history records that. */
     @Test
     @Order(8)
     void shouldMoveAlthoughWhatSomebodyAgreedToDiffers() {
@@ -413,7 +425,7 @@ class MajorUpgradeIT {
         assertThat(forgotten).failsWithin(SOON);
     }
 
-    /** There and back, each time with another death of the decider. */
+    /** Switches over and back repeatedly, killing the decider at a different point each time. */
     @Test
     @Tag("long-upgrade")
     @Order(9)
@@ -450,7 +462,7 @@ class MajorUpgradeIT {
         Await.until("the way back to be lost", SOON, () -> order().state() == State.LOST);
     }
 
-    /** Kills a host once the new side's first node is so far, and has it come back. */
+    /** Kills and restarts a host when the new side's first node reaches the given step. */
     private static void dieAt(UpgradedNode.Step step, Supplier<String> host) {
         Await.until(
                 "a node that is " + step,
@@ -492,7 +504,10 @@ class MajorUpgradeIT {
                 "18");
     }
 
-    /** That writes to the catalogs, which are then compared once more while clients wait. */
+    /**
+     * Runs a command while a client repeatedly truncates a table. TRUNCATE writes to the catalogs,
+     * so they are compared again while clients wait.
+     */
     private static void whileAClientTruncates(String... words) {
         AtomicBoolean done = new AtomicBoolean();
         CompletableFuture<Void> client =
@@ -536,7 +551,7 @@ class MajorUpgradeIT {
         return on(order().first(), sql);
     }
 
-    /** Like a person who changes both sides, one of which is read-only. */
+    /** Runs SQL on a node even if it is read-only, as an operator does to change both sides. */
     private static String on(String node, String sql) {
         Path sockets = LAB.lab().run().of(node).resolve("sockets");
         return Commands.runAsPostgres(

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Puts each obstacle on a major version's way into a real server, and mends it as it advises. */
+/**
+ * Creates each obstacle to a major upgrade on a real server, checks that it is reported, and
+ * removes it as the report advises.
+ */
 class ObstacleIT {
 
     private static final Vertx VERTX = Vertx.vertx();
@@ -34,9 +37,9 @@ class ObstacleIT {
     private static ClusterSpec spec;
 
     /**
-     * How to have one, and how to be rid of it.
+     * The SQL that creates an obstacle, and the SQL that removes it.
      *
-     * @param names what is found
+     * @param names text expected in each of the reported names
      */
     private record Case(String put, List<String> names, String mend) {
 

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A cluster with backups moves to the next major version partly on another host, and back. */
+/**
+ * Tests backups during a major upgrade and a switchback, with one of the new servers on a different
+ * host.
+ */
 @Tag("long-upgrade")
 class UpgradeBackupIT {
 
@@ -103,7 +106,10 @@ class UpgradeBackupIT {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** As a person changes what the command proposes: the first host has no room. */
+    /**
+     * Edits the proposed cluster file to use the third host, as an operator would if the first host
+     * lacked disk space.
+     */
     private static Path withTheThirdHost() {
         String file =
                 cli("major-upgrade", "file", "--to", "18")
@@ -133,7 +139,7 @@ class UpgradeBackupIT {
         if (!Files.isDirectory(archive)) {
             return new TreeSet<>();
         }
-        // Some files have another name a moment later.
+        // pgBackRest may rename files during the scan.
         return Commands.run("find", archive.toString(), "-ignore_readdir_race", "-printf", "%f\n")
                 .lines()
                 .filter(name -> name.matches("[0-9A-F]{24}-.*"))

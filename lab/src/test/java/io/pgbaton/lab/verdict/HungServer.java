@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A server of which a part hangs: its postmaster and its walsenders stop where they are. Whoever is
- * connected is answered, nobody can connect, and no standby gets anything.
+ * Simulates a partly hung server by suspending its postmaster and WAL senders. Existing sessions
+ * still get responses, but new connections hang and the standbys receive no WAL.
  */
 final class HungServer {
 
@@ -44,7 +44,7 @@ final class HungServer {
         found.forEach(pid -> walsenders.add(StoppedProcess.of(pid)));
     }
 
-    /** Those that were ended meanwhile are left alone. */
+    /** Resumes the suspended processes, except those that have been terminated meanwhile. */
     void goOn() {
         walsenders.forEach(StoppedProcess::close);
         lab.signal(server.name(), "CONT");

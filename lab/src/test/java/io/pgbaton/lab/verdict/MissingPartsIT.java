@@ -17,7 +17,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What is missing is told while clients still write, and what stops them at once. */
+/**
+ * Tests the alerts for failed components, both those that only reduce redundancy and those that
+ * stop writes immediately.
+ */
 class MissingPartsIT {
 
     @RegisterExtension static final SharedLab LAB = new SharedLab();
@@ -57,7 +60,7 @@ class MissingPartsIT {
         reports.awaitAlert("configurator-missing", "rw");
         reports.awaitAlert("coordinator-missing", LabClusterFile.CLUSTER);
         reports.awaitAlert("etcd-member-missing", "127.0.0.43:2379");
-        // Whoever follows events hears nothing of these: they stand in etcd.
+        // These alerts cannot be received as events while Kafka is down, so check etcd.
         lab.kill("kafka1");
         awaitStored(lab, "kafka-away");
         lab.kill("coordinator-1");
@@ -98,7 +101,7 @@ class MissingPartsIT {
         standbys.forEach(standby -> reports.awaitResolved("standby-missing", standby));
     }
 
-    /** Whoever is connected is served, and the pool's console has nothing against it. */
+    /** Existing connections keep working, and PgBouncer's admin console shows no problem. */
     @Test
     void shouldTellThatNobodyNewGetsToAServerThroughAPool() {
         // Given

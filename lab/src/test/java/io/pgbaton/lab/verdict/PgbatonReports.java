@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
-/** Hears and looks up what pgbaton says of a cluster: events, alerts, {@code status}. */
+/**
+ * Collects and checks what pgbaton reports about a cluster: events, alerts and the output of {@code
+ * status}.
+ */
 final class PgbatonReports implements AutoCloseable {
 
     private static final Duration SOON = Duration.ofSeconds(45);
@@ -32,7 +35,7 @@ final class PgbatonReports implements AutoCloseable {
     private final List<Event> heard = new CopyOnWriteArrayList<>();
     private final LabEvents feed;
 
-    /** Hears what is told from now on. */
+    /** Starts collecting recovery and alert events. */
     PgbatonReports(Lab lab) {
         this.lab = lab;
         this.etcd = new EtcdJsonClient(lab);
@@ -43,12 +46,15 @@ final class PgbatonReports implements AutoCloseable {
                         envelope -> heard.add(envelope.data()));
     }
 
-    /** What was told so far. */
+    /** Returns the events received so far. */
     List<Event> heard() {
         return heard;
     }
 
-    /** Waits until that verdict stands: an event tells it, and {@code status} shows it. */
+    /**
+     * Waits until the given verdict is stored in etcd, shown by {@code status} and published as an
+     * event.
+     */
     void awaitVerdict(String verdict, String primary) {
         await().atMost(SOON)
                 .untilAsserted(
@@ -69,14 +75,17 @@ final class PgbatonReports implements AutoCloseable {
                                 && judged.primary().equals(primary));
     }
 
-    /** Waits until no verdict stands but <em>healthy</em>. */
+    /** Waits until etcd has no verdict, which means that the primary is healthy. */
     void awaitHealthy() {
         await().atMost(SOON)
                 .untilAsserted(
                         () -> assertThat(etcd.get(Key.verdict(LabClusterFile.CLUSTER))).isEmpty());
     }
 
-    /** Waits until a promotion is refused: an event tells it, and {@code status} shows it. */
+    /**
+     * Waits until a refused failover is stored in etcd, shown by {@code status} and published as an
+     * event.
+     */
     void awaitRefusal(String veto, Map<String, String> nodes) {
         await().atMost(SOON)
                 .untilAsserted(

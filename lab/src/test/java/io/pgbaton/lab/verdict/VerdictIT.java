@@ -35,15 +35,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each verdict that is no plain death, provoked on real servers: told by an event and by {@code
- * status} under its name, and acted on as docs/failover.md says.
+ * Provokes each verdict other than a dead primary on real servers. Checks that an event and {@code
+ * status} report it by name, and that pgbaton acts as docs/failover.md specifies.
  */
 class VerdictIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String DECIDER = "coordinator-1";
 
-    /** Less than a heartbeat asks for, and enough for the WAL of some minutes at rest. */
+    /**
+     * The free space left on a full disk: less than the heartbeat's check requires, but enough for
+     * a few minutes of WAL when idle.
+     */
     private static final long ROOM_AT_REST = 512 << 10;
 
     private static final Map<String, SmallDisk> DISKS = new HashMap<>();
@@ -60,7 +63,10 @@ class VerdictIT {
         LabAdoption.adopt(lab, "0s");
     }
 
-    /** A segment of WAL has its room from the beginning: not the WAL shall run out of it. */
+    /**
+     * Moves a node to a small disk. WAL segments are preallocated, so that it is not the WAL that
+     * runs out of space.
+     */
     private static void moveToSmallDisk(PostgresServer node) {
         node.asSuperuser("alter system set wal_init_zero = on;");
         DISKS.put(node.name(), SmallDisk.under(lab, node.name()));
@@ -128,7 +134,7 @@ class VerdictIT {
         assertThat(topology()).isEqualTo(before);
     }
 
-    /** The old sessions are answered; nothing that is written gets anywhere. */
+    /** Existing sessions still get responses, but no write reaches a standby. */
     @Test
     void shouldReplaceAPrimaryThatIsStuckOnceItIsNotHeldAnyMore() {
         // Given
@@ -169,8 +175,8 @@ class VerdictIT {
     }
 
     /**
-     * Its postmaster hangs, or waits for its last client to leave: whoever is connected is served,
-     * and nobody else.
+     * The postmaster hangs (STOP), or waits for its last client in a smart shutdown (TERM).
+     * Existing sessions work, but no new ones are accepted.
      */
     @ParameterizedTest
     @ValueSource(strings = {"STOP", "TERM"})
@@ -282,10 +288,10 @@ class VerdictIT {
         }
     }
 
-    /** The voter may have the only copy of a commit, and nobody can ask it. */
+    /** The unreachable voter may have the only copy of an acknowledged commit. */
     @Test
     void shouldSayWhyNobodyIsPromotedWhenAVoterWentBeforeThePrimary() {
-        // Given: the primary, back before the voter is, does not begin to live without it.
+        // Given: a long shrinkAfter, so that a primary that returns first does not drop the voter
         declare("shrinkAfter: 10s", "shrinkAfter: 5m");
         String primary = before.primary();
         String voter = before.rule().voters().first();
@@ -312,7 +318,7 @@ class VerdictIT {
         declareAsUsual();
     }
 
-    /** Applies the lab's cluster file with something else in it. */
+    /** Applies the lab's cluster file with one piece of text replaced. */
     private static void declare(String usual, String instead) {
         Path file = lab.run().folder().resolve("policy.yaml");
         try {

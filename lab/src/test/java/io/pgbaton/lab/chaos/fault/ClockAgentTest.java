@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a JVM that runs already, as a service does. */
+/** Tests the clock agent by attaching it to a JVM that is already running, like a service. */
 class ClockAgentTest {
     @TempDir private Path folder;
 
@@ -70,7 +70,7 @@ class ClockAgentTest {
         return clock.inputReader(StandardCharsets.UTF_8);
     }
 
-    /** Tells the time for each line that it reads. */
+    /** A program that prints the current time for each line that it reads. */
     static final class TellingClock {
         private TellingClock() {}
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class PendingStartsTest {
     private final PendingStarts pendingStarts = new PendingStarts();
 
-    /** The coordinator is ready only once the round that does not need it has begun. */
+    /** The coordinator becomes ready only after a round that does not need it has begun. */
     @Test
     void shouldWaitForThePartThatIsHitAndForNoOther() {
         // Given

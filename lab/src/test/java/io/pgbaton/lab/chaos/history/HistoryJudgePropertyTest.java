@@ -16,7 +16,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** Whatever a lawful store shows is passed; one thing that is planted in it is found. */
+/**
+ * Tests that {@link HistoryJudge} accepts every valid history, and detects a single anomaly
+ * inserted into one.
+ */
 class HistoryJudgePropertyTest {
     private static final int LENGTH = 150;
 
@@ -134,7 +137,7 @@ class HistoryJudgePropertyTest {
         assertThat(judgement.violations()).extracting(Violation::kind).contains(Kind.TWO_PRIMARIES);
     }
 
-    /** The last append that a read has seen and had to see. */
+    /** Returns the last append that the given read saw and was required to see. */
     private static Optional<Append> missable(Read read, LawfulHistory history) {
         return history.all(Append.class).stream()
                 .filter(append -> append.precedes(read))
@@ -142,7 +145,10 @@ class HistoryJudgePropertyTest {
                 .reduce((one, two) -> two);
     }
 
-    /** This read as if it had come before the append that it missed, through the pool. */
+    /**
+     * Returns a copy of the read that went through the pool and does not see {@code missed} or any
+     * later append to the same lists.
+     */
     private static Read blind(Read read, Append missed) {
         Map<Integer, List<Long>> seen = new HashMap<>(read.seen());
         for (int list : missed.lists()) {

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Planted faults, each as small as it can be, and their lawful neighbours. */
+/**
+ * Tests {@link HistoryJudge} with minimal histories: each anomaly, and similar histories that are
+ * valid.
+ */
 class HistoryJudgeTest {
     private static final AnsweringServer OLD = new AnsweringServer("127.0.0.11", 1, 17);
     private static final AnsweringServer NEW = new AnsweringServer("127.0.0.12", 2, 17);
@@ -159,7 +162,10 @@ class HistoryJudgeTest {
         assertThat(kinds(judgement)).containsExactly(Kind.VANISHED_READ);
     }
 
-    /** Seen once in a thousand faults: its writer was terminated while it waited for a standby. */
+    /**
+     * An old primary can expose an unacknowledged write if the writing session was terminated while
+     * it waited for a standby. This occurs about once in a thousand faults.
+     */
     @Test
     void shouldLetAnOldPrimaryShowWhatNobodyAcknowledged() {
         // Given

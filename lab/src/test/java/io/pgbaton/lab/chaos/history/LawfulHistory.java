@@ -10,8 +10,9 @@ import java.util.Random;
 import java.util.TreeSet;
 
 /**
- * What clients of a strictly serializable store could have seen: each operation takes effect at one
- * moment between its begin and its end, and the primary moves now and then.
+ * A random history that clients of a strictly serializable database could have observed. Each
+ * operation takes effect at one instant between its start and its end, and the primary changes
+ * occasionally.
  */
 final class LawfulHistory {
     private static final int LISTS = 4;
@@ -57,7 +58,7 @@ final class LawfulHistory {
         }
     }
 
-    /** Its operations of a type that ended well. */
+    /** Returns the successful operations of the given type. */
     <T extends Operation> List<T> all(Class<T> type) {
         return operations.stream()
                 .filter(type::isInstance)
@@ -70,7 +71,7 @@ final class LawfulHistory {
         operations.set(operations.indexOf(old), by);
     }
 
-    /** A list as it is in the end. */
+    /** Returns the final contents of a list. */
     List<Long> list(int list) {
         return finals.computeIfAbsent(list, key -> new ArrayList<>());
     }
