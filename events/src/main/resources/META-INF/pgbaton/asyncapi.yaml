@@ -2,7 +2,7 @@ asyncapi: 3.0.0
 info:
   title: pgbaton events
   version: "1"
-  description: "What pgbaton's services tell each other and the world. CloudEvents 1.0 over Kafka in binary mode: attributes as headers, data as JSON, the cluster's name as key. Adding a field is compatible; anything else is a new version of the type. An event may come twice, with the same ce_id."
+  description: "The events that pgbaton's services publish. CloudEvents 1.0 over Kafka in binary mode: attributes as headers, data as JSON, the cluster's name as key. Adding a field is compatible; anything else is a new version of the type. An event may come twice, with the same ce_id."
   license:
     name: Apache-2.0
 defaultContentType: application/json
@@ -566,7 +566,7 @@ components:
             to: 18
             serves: 17
             state: FOLLOWING
-            text: "PostgreSQL 17 serves, 18 follows it"
+            text: "PostgreSQL 17 is active, and 18 replicates from it"
             at: 2026-11-21T09:30:00.123456Z
     io.pgbaton.pool.paused:
       name: io.pgbaton.pool.paused

@@ -65,7 +65,7 @@ public final class EventCodec {
         try {
             return JSON.writeValueAsBytes(envelope.data());
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("cannot write " + envelope.data(), e);
+            throw new UncheckedIOException("cannot serialize " + envelope.data(), e);
         }
     }
 
@@ -86,7 +86,7 @@ public final class EventCodec {
         try {
             Event data = JSON.readValue(body, type.get().record());
             if (data == null) {
-                throw new MalformedEvent("no data");
+                throw new MalformedEvent("the event has no data");
             }
             Completeness.check(data);
             return Optional.of(

@@ -70,6 +70,9 @@ public enum EventType {
         return Arrays.stream(values())
                 .filter(t -> t.record == event.getClass())
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no type for " + event.getClass()));
+                .orElseThrow(
+                        () ->
+                                new IllegalArgumentException(
+                                        "no event type is defined for " + event.getClass()));
     }
 }

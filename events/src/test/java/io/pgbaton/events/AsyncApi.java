@@ -44,7 +44,7 @@ final class AsyncApi {
                 .put("version", "1")
                 .put(
                         "description",
-                        "What pgbaton's services tell each other and the world. CloudEvents 1.0"
+                        "The events that pgbaton's services publish. CloudEvents 1.0"
                                 + " over Kafka in binary mode: attributes as headers, data as JSON,"
                                 + " the cluster's name as key. Adding a field is compatible;"
                                 + " anything else is a new version of the type. An event may come"

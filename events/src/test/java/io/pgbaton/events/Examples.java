@@ -90,7 +90,13 @@ final class Examples {
                             new NodeRejoined.Lost(1, "0/5000148", "0/5000250", 264, 2));
             case UPGRADE_ADVANCED ->
                     new UpgradeAdvanced(
-                            C, 17, 18, 17, "FOLLOWING", "PostgreSQL 17 serves, 18 follows it", T0);
+                            C,
+                            17,
+                            18,
+                            17,
+                            "FOLLOWING",
+                            "PostgreSQL 17 is active, and 18 replicates from it",
+                            T0);
             case POOL_PAUSED ->
                     new PoolPaused(C, "rw", List.of("orders"), "primary suspected", 0.24, T0);
             case POOL_RESUMED -> new PoolResumed(C, "rw", List.of("orders"), "it cleared", T0);

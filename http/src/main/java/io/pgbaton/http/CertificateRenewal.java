@@ -71,7 +71,7 @@ class CertificateRenewal {
                 String trouble = String.valueOf(e.getMessage());
                 if (!trouble.equals(told)) {
                     LOG.warnf(
-                            "certificate not replaced, the one before it is shown reason=%s",
+                            "could not reload TLS server certificate, using the previous one reason=%s",
                             trouble);
                 }
                 told = trouble;

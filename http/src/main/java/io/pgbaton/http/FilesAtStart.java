@@ -35,7 +35,7 @@ public final class FilesAtStart implements ConfigSourceFactory {
         String certificate = context.getValue(CERTIFICATE).getValue();
         String key = context.getValue(KEY).getValue();
         if ((certificate == null) != (key == null)) {
-            throw refused(CERTIFICATE + " and " + KEY + " are given together");
+            throw refused(CERTIFICATE + " and " + KEY + " must be set together");
         }
         try {
             if (token != null) {

@@ -45,9 +45,9 @@ class TokenCheck {
                 .putHeader("WWW-Authenticate", "Basic realm=\"pgbaton\"")
                 .putHeader("Content-Type", "text/plain; charset=utf-8")
                 .end(
-                        "This needs the token in the file that pgbaton.http.token-file names:"
-                                + " as 'Authorization: Bearer TOKEN', or as the password of any"
-                                + " user.\n");
+                        "Authentication required. Send the token from the file set in pgbaton.http.token-file,"
+                                + " either as 'Authorization: Bearer TOKEN' or as the password with any"
+                                + " user name.\n");
     }
 
     /**

@@ -93,13 +93,13 @@ public record ConnectionString(
         List<String> ports = list(keywords, "port");
         if (!hosts.isEmpty() && !addresses.isEmpty() && hosts.size() != addresses.size()) {
             throw new IllegalArgumentException(
-                    "host has %d entries and hostaddr (or PGHOSTADDR) has %d; write one address for each host"
+                    "host has %d entries, but hostaddr (or PGHOSTADDR) has %d; specify one address for each host"
                             .formatted(hosts.size(), addresses.size()));
         }
         int count = Math.max(1, Math.max(hosts.size(), addresses.size()));
         if (ports.size() > 1 && ports.size() != count) {
             throw new IllegalArgumentException(
-                    "there are %d ports for %d hosts; write one port, or one for each"
+                    "there are %d ports for %d hosts; specify one port, or one for each host"
                             .formatted(ports.size(), count));
         }
         List<NodeAddress> servers = new ArrayList<>();
@@ -136,7 +136,7 @@ public record ConnectionString(
             return USUAL_PORT;
         }
         if (!text.matches("[1-9][0-9]{0,4}") || Integer.parseInt(text) > 0xFFFF) {
-            throw new IllegalArgumentException("a port is no number from 1 to 65535; correct it");
+            throw new IllegalArgumentException("invalid port; specify a number from 1 to 65535");
         }
         return Integer.parseInt(text);
     }
@@ -149,7 +149,7 @@ public record ConnectionString(
                     : parsed.getHostAddress();
         } catch (IllegalArgumentException _) {
             throw new IllegalArgumentException(
-                    "hostaddr must be a numeric IP address; write host names in host");
+                    "hostaddr must be a numeric IP address; use host for host names");
         }
     }
 
@@ -178,7 +178,7 @@ public record ConnectionString(
 
     private static IllegalArgumentException noHost(int number) {
         return new IllegalArgumentException(
-                "host number %d is neither a name nor an address; write \"host=db1,db2 user=postgres\""
+                "host number %d is not a valid host name or address; use the form \"host=db1,db2 user=postgres\""
                         .formatted(number));
     }
 

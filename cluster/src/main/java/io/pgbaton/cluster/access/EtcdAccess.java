@@ -36,7 +36,7 @@ public record EtcdAccess(TlsFiles tls, @Nullable EtcdUser user) {
             @Nullable Path authority, @Nullable Path certificate, @Nullable Path key) {
         if ((certificate == null) != (key == null)) {
             throw new IllegalArgumentException(
-                    "pgbaton.etcd.tls.certificate and pgbaton.etcd.tls.key are given together");
+                    "pgbaton.etcd.tls.certificate and pgbaton.etcd.tls.key must be set together");
         }
         return new TlsFiles(authority, certificate, key);
     }
@@ -44,7 +44,7 @@ public record EtcdAccess(TlsFiles tls, @Nullable EtcdUser user) {
     private static @Nullable EtcdUser user(Optional<String> name, Optional<Path> passwordFile) {
         if (name.isPresent() != passwordFile.isPresent()) {
             throw new IllegalArgumentException(
-                    "pgbaton.etcd.user and pgbaton.etcd.password-file are given together");
+                    "pgbaton.etcd.user and pgbaton.etcd.password-file must be set together");
         }
         return name.map(known -> new EtcdUser(known, passwordFile.orElseThrow())).orElse(null);
     }

@@ -53,7 +53,7 @@ public final class Keywords {
         for (int at = 0; at < text.length(); at = pair.end()) {
             if (!pair.region(at, text.length()).lookingAt()) {
                 throw new IllegalArgumentException(
-                        "no keyword=value stands at character %d; put a value with blanks between single quotes, and no blank after a comma"
+                        "expected keyword=value at character %d; enclose a value that contains spaces in single quotes, and put no space after a comma"
                                 .formatted(at + 1));
             }
             String value = pair.group(2) == null ? pair.group(3) : pair.group(2);
@@ -107,7 +107,7 @@ public final class Keywords {
 
     private static IllegalArgumentException noUri() {
         return new IllegalArgumentException(
-                "it is no URI like postgresql://user@db1:5432,db2:5432/postgres; in a password write"
+                "invalid URI; use the form postgresql://user@db1:5432,db2:5432/postgres, and in a password encode"
                         + " @ as %40, / as %2F and % as %25");
     }
 }

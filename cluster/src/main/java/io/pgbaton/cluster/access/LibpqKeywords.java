@@ -90,7 +90,7 @@ final class LibpqKeywords {
                     new Limited(
                             "",
                             "(?i)0|off|false|no",
-                            "an ordinary connection is needed; remove the parameter"));
+                            "replication connections are not supported; remove the parameter"));
 
     private LibpqKeywords() {}
 

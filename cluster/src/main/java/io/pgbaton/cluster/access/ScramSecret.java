@@ -52,7 +52,7 @@ public record ScramSecret(String text) {
                                     base64.encodeToString(sha.digest(hmac(key, "Client Key"))),
                                     base64.encodeToString(hmac(key, "Server Key"))));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM has no SHA-256", e);
+            throw new IllegalStateException("this JVM does not support SHA-256", e);
         }
     }
 

@@ -46,12 +46,12 @@ public record ServerAddress(
     public static ServerAddress parse(String text) {
         Matcher parts = ADDRESS.matcher(text.strip());
         if (!parts.matches()) {
-            throw new IllegalArgumentException("neither host:port nor a URL");
+            throw new IllegalArgumentException("expected host:port or a URL");
         }
         String port = group(parts, "port");
         int number = port.isEmpty() ? -1 : Integer.parseInt(port);
         if (number == 0 || number > GREATEST_PORT) {
-            throw new IllegalArgumentException("no port from 1 to " + GREATEST_PORT);
+            throw new IllegalArgumentException("the port must be from 1 to " + GREATEST_PORT);
         }
         return new ServerAddress(
                 group(parts, "scheme").toLowerCase(Locale.ROOT),
@@ -71,7 +71,9 @@ public record ServerAddress(
         return switch (read.scheme) {
             case "http", "https" -> read;
             case "" -> new ServerAddress("http", read.login, read.host, read.port, read.rest);
-            default -> throw new IllegalArgumentException("neither http:// nor https://");
+            default ->
+                    throw new IllegalArgumentException(
+                            "the URL must begin with http:// or https://");
         };
     }
 
@@ -87,12 +89,12 @@ public record ServerAddress(
             if (InetAddress.ofLiteral(address) instanceof Inet6Address) {
                 return address;
             }
-            throw new IllegalArgumentException("brackets belong around IPv6 only");
+            throw new IllegalArgumentException("brackets are allowed only around an IPv6 address");
         }
         String ascii =
                 IDN.toASCII(name.endsWith(".") ? name.substring(0, name.length() - 1) : name);
         if (!NAME.matcher(ascii).matches()) {
-            throw new IllegalArgumentException("no host name");
+            throw new IllegalArgumentException("invalid host name");
         }
         return NUMERIC.matcher(ascii).matches()
                 ? InetAddress.ofLiteral(ascii).getHostAddress()

@@ -95,15 +95,15 @@ final class ServiceFile {
     private static Map<String, String> parameter(String line) {
         if (line.startsWith("ldap")) {
             throw new IllegalArgumentException(
-                    "LDAP lookups are not supported; write the parameters into the file");
+                    "LDAP lookups are not supported; put the parameters in the service file");
         }
         if (!line.matches("\\w+\\s*=.*")) {
-            throw new IllegalArgumentException("syntax error; write keyword=value");
+            throw new IllegalArgumentException("syntax error; expected keyword=value");
         }
         String keyword = line.substring(0, line.indexOf('=')).strip();
         if (keyword.equals("service") || keyword.equals("servicefile")) {
             throw new IllegalArgumentException(
-                    "a service cannot refer to another; remove the line");
+                    "a service cannot refer to another service; remove the line");
         }
         return LibpqKeywords.checked(Map.of(keyword, line.substring(line.indexOf('=') + 1)));
     }

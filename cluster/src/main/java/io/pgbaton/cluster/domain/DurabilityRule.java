@@ -29,7 +29,7 @@ public record DurabilityRule(Epoch epoch, String primary, SortedSet<String> vote
     public DurabilityRule {
         voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
         if (voters.isEmpty()) {
-            throw new IllegalArgumentException("a rule names at least one voter");
+            throw new IllegalArgumentException("a quorum rule must have at least one voter");
         }
         if (voters.contains(primary)) {
             throw new IllegalArgumentException("the primary " + primary + " cannot be a voter");

@@ -18,7 +18,7 @@ public record Epoch(long number) implements Comparable<Epoch> {
     @JsonCreator
     public Epoch {
         if (number < 0) {
-            throw new IllegalArgumentException("an epoch is not negative: " + number);
+            throw new IllegalArgumentException("an epoch must not be negative: " + number);
         }
     }
 

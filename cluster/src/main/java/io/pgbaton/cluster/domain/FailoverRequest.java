@@ -150,8 +150,11 @@ public record FailoverRequest(
     public String told() {
         return "forced by "
                 + author
-                + (without.isEmpty() ? "" : ", without the word of " + String.join(", ", without))
-                + (fenced ? ", who says that the old primary is off" : "")
+                + (without.isEmpty()
+                        ? ""
+                        : ", accepting the loss of commits that exist only on "
+                                + String.join(", ", without))
+                + (fenced ? ", with the old primary declared powered off or isolated" : "")
                 + ": "
                 + why;
     }
@@ -167,7 +170,8 @@ public record FailoverRequest(
 
     private void check(State expected) {
         if (state != expected) {
-            throw new IllegalStateException("forced failover " + id + " is " + state);
+            throw new IllegalStateException(
+                    "forced failover " + id + " is in unexpected state " + state);
         }
     }
 }

@@ -135,7 +135,7 @@ public record Journal(
         check(next);
         if (next.hasCandidate() && candidate == null) {
             throw new IllegalStateException(
-                    "epoch " + epoch + ": " + next + " without a candidate");
+                    "epoch " + epoch + ": " + next + " requires a candidate");
         }
         return copy(token, next, candidate, restoreCommands, steps);
     }
@@ -143,7 +143,7 @@ public record Journal(
     /** Returns a copy of this journal in phase {@code PROMOTING}, with the chosen candidate. */
     public Journal choosing(Candidate chosen, Map<String, String> restore) {
         if (candidate != null) {
-            throw new IllegalStateException("epoch " + epoch + " has a candidate already");
+            throw new IllegalStateException("epoch " + epoch + " already has a candidate");
         }
         check(RecoveryPhase.PROMOTING);
         return copy(token, RecoveryPhase.PROMOTING, chosen, restore, steps);
@@ -151,7 +151,8 @@ public record Journal(
 
     private void check(RecoveryPhase next) {
         if (!phase.next().contains(next)) {
-            throw new IllegalStateException("epoch " + epoch + ": " + next + " after " + phase);
+            throw new IllegalStateException(
+                    "epoch " + epoch + ": " + next + " cannot follow " + phase);
         }
     }
 
@@ -187,7 +188,12 @@ public record Journal(
     public Journal abandoned(Instant now) {
         Journal told =
                 phase == RecoveryPhase.PROMOTING
-                        ? with(new Step(UNFOLLOWED, now, 0, "nobody was sent to the candidate"))
+                        ? with(
+                                new Step(
+                                        UNFOLLOWED,
+                                        now,
+                                        0,
+                                        "no standby was repointed to the candidate"))
                         : this;
         return told.in(RecoveryPhase.ABANDONED);
     }

@@ -132,7 +132,7 @@ public record MajorUpgrade(
             case LOST, REMOVING, OVER -> Optional.empty();
             case BUILDING, FOLLOWING, ASKED, EXCHANGED ->
                     Optional.of(
-                            "PostgreSQL %d follows %s alone, and would be of no use any more; end the upgrade first: pgbaton major-upgrade %s"
+                            "the PostgreSQL %d servers can replicate only from %s, and a new primary would make them unusable; end the upgrade first: pgbaton major-upgrade %s"
                                     .formatted(other(), publisher, moved ? "finish" : "cancel"));
         };
     }
@@ -144,8 +144,11 @@ public record MajorUpgrade(
      */
     public MajorUpgrade left(String why) {
         return moved
-                ? in(State.LOST, why + "; there is no way back: pgbaton major-upgrade finish")
-                : in(State.REMOVING, why + "; start again");
+                ? in(
+                        State.LOST,
+                        why
+                                + "; a switchback is no longer possible, so run pgbaton major-upgrade finish")
+                : in(State.REMOVING, why + "; start the upgrade again");
     }
 
     /**
@@ -174,14 +177,14 @@ public record MajorUpgrade(
 
     /** Returns a phrase that says who requested the switch and which differences they accepted. */
     public String wish() {
-        return "asked for by " + orderer();
+        return "requested by " + orderer();
     }
 
     /** Returns the operator's name, followed by the differences that they accepted, if any. */
     public String orderer() {
         return agreed().isEmpty()
                 ? author
-                : author + ", who agreed to: " + String.join(", ", agreed());
+                : author + ", who accepted these differences: " + String.join(", ", agreed());
     }
 
     /** Returns a copy of this request with a new state and status message. */
@@ -253,24 +256,29 @@ public record MajorUpgrade(
         String last = answer == null ? "" : "; " + answer;
         return switch (state) {
             case BUILDING ->
-                    "PostgreSQL %d serves, %d is being made%s".formatted(serves(), other(), last);
+                    "PostgreSQL %d is active, and the servers for %d are being created%s"
+                            .formatted(serves(), other(), last);
             case FOLLOWING ->
-                    "PostgreSQL %d serves, %d follows it; %s%s"
+                    "PostgreSQL %d is active, and %d replicates from it; %s%s"
                             .formatted(
                                     serves(),
                                     other(),
                                     moved
-                                            ? "pgbaton major-upgrade switchback goes back, finish removes it"
-                                            : "pgbaton major-upgrade switchover has it serve",
+                                            ? "run pgbaton major-upgrade switchback to return to the old version, or finish to remove it"
+                                            : "run pgbaton major-upgrade switchover to activate the new version",
                                     last);
-            case ASKED -> "PostgreSQL %d is to serve now".formatted(other());
+            case ASKED -> "a switch to PostgreSQL %d has been requested".formatted(other());
             case EXCHANGED ->
-                    "PostgreSQL %d serves, %d is to follow it%s".formatted(serves(), other(), last);
-            case LOST -> "PostgreSQL %d serves alone%s".formatted(serves(), last);
-            case REMOVING ->
-                    "PostgreSQL %d serves, %d is being removed%s"
+                    "PostgreSQL %d is active, and %d is being set up to replicate from it%s"
                             .formatted(serves(), other(), last);
-            case OVER -> "PostgreSQL %d serves; the upgrade is over%s".formatted(serves(), last);
+            case LOST ->
+                    "PostgreSQL %d is active, and the other version can no longer take over%s"
+                            .formatted(serves(), last);
+            case REMOVING ->
+                    "PostgreSQL %d is active, and the servers for %d are being removed%s"
+                            .formatted(serves(), other(), last);
+            case OVER ->
+                    "PostgreSQL %d is active; the upgrade has ended%s".formatted(serves(), last);
         };
     }
 }

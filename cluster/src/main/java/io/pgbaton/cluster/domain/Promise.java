@@ -36,13 +36,13 @@ public record Promise(Epoch epoch, long token) implements Comparable<Promise> {
         }
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("not a promise: " + text);
+            throw new IllegalArgumentException("invalid value of pgbaton.promised: " + text);
         }
         try {
             return new Promise(
                     new Epoch(Long.parseLong(parts.group(1))), Long.parseLong(parts.group(2)));
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("not a promise: " + text, e);
+            throw new IllegalArgumentException("invalid value of pgbaton.promised: " + text, e);
         }
     }
 

@@ -90,45 +90,47 @@ public record SiteReport(
     /** Returns a summary of this report in one or two sentences. */
     public String told(Instant now) {
         if (!holds(now)) {
-            return "What the sites do is not known: no failover-coordinator of site %s has told it since %s."
+            return "The state of the sites is unknown: no failover-coordinator of site %s has reported it since %s."
                     .formatted(here, at.truncatedTo(ChronoUnit.SECONDS));
         }
         return switch (role) {
             case SERVES ->
-                    "Site %s serves. Site %s %s; %s."
+                    "Site %s is active. Site %s %s; %s."
                             .formatted(
                                     here,
                                     other,
-                                    otherAnswers ? "follows" : "does not answer",
+                                    otherAnswers ? "is the standby site" : "does not respond",
                                     complete(now));
             case FOLLOWS ->
-                    "Site %s %s. Site %s follows; %s."
+                    "Site %s %s. Site %s is the standby site; %s."
                             .formatted(
                                     other,
-                                    otherAnswers ? "serves" : "served last, and does not answer",
+                                    otherAnswers
+                                            ? "is active"
+                                            : "was last active, but does not respond",
                                     here,
                                     complete(now));
             case GIVES ->
-                    "Site %s hands the writes over to site %s%s."
+                    "Site %s is switching over to site %s%s."
                             .formatted(
                                     here,
                                     other,
                                     otherAnswers
                                             ? ""
-                                            : ", which does not answer: nobody is known to serve");
+                                            : ", which does not respond: neither site is known to be active");
             case REPLACED ->
-                    "Site %s has begun to take the writes, and is not seen to serve yet. Site %s takes none."
+                    "Site %s has started to take over, but is not confirmed to be active yet. Site %s accepts no writes."
                             .formatted(other, here);
             case WAITS ->
-                    "Site %s was down as a whole, and cannot ask site %s whether that serves: it takes no writes."
+                    "Site %s had a complete outage and cannot check whether site %s is active, so it accepts no writes."
                             .formatted(here, other);
         };
     }
 
     private String complete(Instant now) {
         return completeUntil == null
-                ? "until when its data are complete is not known"
-                : "its data are complete until %s, %d s behind"
+                ? "its replication lag is unknown"
+                : "its data is complete up to %s, %d s behind"
                         .formatted(
                                 completeUntil.truncatedTo(ChronoUnit.SECONDS),
                                 behind(now).orElseThrow().toSeconds());

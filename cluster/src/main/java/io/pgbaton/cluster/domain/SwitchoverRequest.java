@@ -209,7 +209,8 @@ public record SwitchoverRequest(
 
     private void check(State expected) {
         if (state != expected) {
-            throw new IllegalStateException("switchover " + id + " is " + state);
+            throw new IllegalStateException(
+                    "switchover " + id + " is in unexpected state " + state);
         }
     }
 }

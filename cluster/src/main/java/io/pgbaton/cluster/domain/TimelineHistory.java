@@ -35,7 +35,7 @@ public record TimelineHistory(int timeline, List<Switch> switches) {
             }
             String[] parts = entry.split("\\s+", 3);
             if (parts.length < 2) {
-                throw new IllegalArgumentException("not a line of a timeline history: " + line);
+                throw new IllegalArgumentException("invalid line in timeline history: " + line);
             }
             switches.add(new Switch(Integer.parseInt(parts[0]), Lsn.parse(parts[1])));
         }

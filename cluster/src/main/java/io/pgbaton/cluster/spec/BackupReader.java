@@ -27,7 +27,7 @@ final class BackupReader {
                     throw new ScalarReader.Refused(
                             "\""
                                     + ScalarReader.shown(value)
-                                    + "\" is no time zone; write one such as Europe/Berlin or UTC");
+                                    + "\" is not a valid time zone; use a name such as Europe/Berlin or UTC");
                 }
             };
 
@@ -78,10 +78,10 @@ final class BackupReader {
     private static void refuseWhatNeedsFiles(Section section) {
         section.foreign(
                 "incremental",
-                "WAL-G takes full backups only here; remove the key, or use engine: pgbackrest");
+                "pgbaton takes only full backups with WAL-G; remove the key, or use engine: pgbackrest");
         section.foreign(
                 "from",
-                "WAL-G copies the primary only here; remove the key, or use engine: pgbackrest");
+                "pgbaton backs up only the primary with WAL-G; remove the key, or use engine: pgbackrest");
     }
 
     private static ScalarReader<Schedule> times(ZoneId zone) {
@@ -93,10 +93,10 @@ final class BackupReader {
                 throw new ScalarReader.Refused(
                         "\""
                                 + ScalarReader.shown(value)
-                                + "\" is no schedule; write minute, hour, day of month, month and day of"
+                                + "\" is not a valid cron schedule; specify minute, hour, day of month, month and day of"
                                 + " week, for example \""
                                 + DAILY
-                                + "\" for each night at two");
+                                + "\" for every day at 02:00");
             }
         };
     }

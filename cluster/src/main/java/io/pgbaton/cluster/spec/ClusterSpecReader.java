@@ -28,7 +28,7 @@ public final class ClusterSpecReader {
     private static final ScalarReader<String> DIFFERENCE =
             ScalarReader.text(
                     Pattern.compile("[\\w.$]+([:@]\\P{Cntrl}+)?"),
-                    "the name that the not-ready alert gives, such as timezone, slot:cdc or archive_mode@pg3");
+                    "the name shown in the not-ready alert, such as timezone, slot:cdc or archive_mode@pg3");
 
     private final Problems problems;
 
@@ -76,7 +76,10 @@ public final class ClusterSpecReader {
      */
     static @Nullable Node compose(String yaml, Problems problems) {
         if (yaml.length() > LONGEST) {
-            problems.add(1, "", "has more than " + LONGEST + " characters, too many to be stored");
+            problems.add(
+                    1,
+                    "",
+                    "has more than " + LONGEST + " characters, too many to be stored in etcd");
             return null;
         }
         try {
@@ -87,10 +90,12 @@ public final class ClusterSpecReader {
             return root;
         } catch (MarkedYAMLException e) {
             int line = e.getProblemMark() == null ? 1 : e.getProblemMark().getLine() + 1;
-            problems.add(line, "", "is not YAML: " + e.getProblem());
+            problems.add(line, "", "is not valid YAML: " + e.getProblem());
         } catch (YAMLException e) {
             problems.add(
-                    1, "", "is not YAML: " + ScalarReader.shown(String.valueOf(e.getMessage())));
+                    1,
+                    "",
+                    "is not valid YAML: " + ScalarReader.shown(String.valueOf(e.getMessage())));
         }
         return null;
     }
@@ -167,15 +172,15 @@ public final class ClusterSpecReader {
         if (n == 0 && durability.whenShort() == ClusterSpec.WhenShort.BLOCK) {
             section.refuse(
                     "synchronousStandbys",
-                    "0 lets a commit return that no standby has, and the next failover may lose it;"
-                            + " write at least 1, or accept the loss with whenShort: degrade");
+                    "0 acknowledges commits that no standby has, so a failover may lose them;"
+                            + " use at least 1, or accept the data loss with whenShort: degrade");
         } else if (promotable >= 2 && n > promotable - 1) {
             section.refuse(
                     "synchronousStandbys",
                     n
-                            + " standbys must acknowledge, but beside the primary only "
+                            + " standbys must acknowledge each commit, but besides the primary only "
                             + (promotable - 1)
-                            + " promotable nodes are declared, so no commit could ever return; lower it or add"
+                            + " promotable nodes are declared, so every commit would block; lower the value or add"
                             + " nodes");
         }
         return durability;
@@ -205,7 +210,7 @@ public final class ClusterSpecReader {
                 throw new ScalarReader.Refused(
                         "\""
                                 + ScalarReader.shown(scalar.getValue())
-                                + "\" is not known to this version of pgbaton; write "
+                                + "\" is not known to this version of pgbaton; use "
                                 + expected);
             }
             return expected;

@@ -44,13 +44,14 @@ final class CommandReader {
 
     private static void checkProgram(String program, Section section) {
         if (program.isBlank()) {
-            section.refuse("command", "begins with a blank; write the program first");
+            section.refuse(
+                    "command", "has a blank program name; put the program first in the list");
         } else if (program.contains("/") && !program.startsWith("/")) {
             section.refuse(
                     "command",
                     ScalarReader.shown(program)
-                            + " depends on the folder that a coordinator was started in; write an absolute"
-                            + " path, or a name that is on its PATH");
+                            + " is a relative path, which depends on the coordinator's working directory; use an absolute"
+                            + " path, or a program name on the coordinator's PATH");
         }
     }
 
@@ -67,16 +68,15 @@ final class CommandReader {
                 if (!matcher.group().equals("{host}") && !matcher.group().equals("{node}")) {
                     section.refuse(
                             "command",
-                            matcher.group()
-                                    + " is replaced by nothing; only {host} and {node} are");
+                            matcher.group() + " is not a known placeholder; use {host} or {node}");
                 }
             }
         }
         if (!told) {
             section.refuse(
                     "command",
-                    "is the same for every node, so it would be run for whichever is meant; tell it"
-                            + " which by {host} or {node}");
+                    "has no placeholder, so it would do the same for every node; identify the node"
+                            + " with {host} or {node}");
         }
     }
 }

@@ -23,7 +23,7 @@ final class ConnectionOptionsReader {
                                             new ScalarReader.Refused(
                                                     "\""
                                                             + ScalarReader.shown(scalar.getValue())
-                                                            + "\" is unknown; write "
+                                                            + "\" is unknown; use "
                                                             + Arrays.stream(Mode.values())
                                                                     .map(Mode::toString)
                                                                     .collect(
@@ -69,15 +69,15 @@ final class ConnectionOptionsReader {
         if ((mode == Mode.VERIFY_CA || mode == Mode.VERIFY_FULL) && rootCert == null) {
             options.refuse(
                     "sslrootcert",
-                    "is missing, and "
+                    "is missing, but sslmode "
                             + mode
-                            + " needs it; name the file with the authority's certificate (the system's"
+                            + " requires it; specify the file with the CA certificate (the system's CA certificates"
                             + " are in /etc/ssl/certs/ca-certificates.crt on Debian)");
         }
         if ((cert == null) != (key == null)) {
             options.refuse(
                     cert == null ? "sslcert" : "sslkey",
-                    "is missing; sslcert and sslkey go together");
+                    "is missing; sslcert and sslkey must be set together");
         }
         return new Encryption(mode, rootCert, cert, key);
     }
@@ -100,8 +100,8 @@ final class ConnectionOptionsReader {
         }
         options.foreign(
                 "sslpassword",
-                "would stand readable in etcd and on each node; use a key without a password that"
-                        + " only PostgreSQL's user can read");
+                "would be stored in plain text in etcd and on each node; use a key without a passphrase that"
+                        + " only PostgreSQL's system user can read");
         options.end();
         return values;
     }

@@ -14,7 +14,7 @@ final class CredentialsReader {
     static ClusterSpec.Credentials read(Section spec) {
         Uniqueness users =
                 new Uniqueness(
-                        "a monitor must not be able to change a node: name three different roles"
+                        "a health-monitor must not be able to change a node, so use three different roles"
                                 + " (docs/privileges.md)");
         Section section = spec.requiredSection("credentials");
         ClusterSpec.Role control = role(section.requiredSection("control"), users);

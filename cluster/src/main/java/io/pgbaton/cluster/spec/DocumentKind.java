@@ -49,7 +49,7 @@ public enum DocumentKind {
             throw new ScalarReader.Refused(
                     "\""
                             + ScalarReader.shown(value)
-                            + "\" is not known to this version of pgbaton; write "
+                            + "\" is not known to this version of pgbaton; use "
                             + String.join(" or ", known)
                             + meant,
                     value.strip().equalsIgnoreCase(written) ? written : null);

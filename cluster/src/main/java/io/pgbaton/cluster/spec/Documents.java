@@ -81,7 +81,7 @@ public final class Documents {
                     problems.add(
                             lines + 1,
                             "",
-                            "has too many documents; move those from here on to another file");
+                            "has too many documents; move this one and the following ones to another file");
                     throw problems.found();
                 }
                 documents.add("\n".repeat(lines) + text);

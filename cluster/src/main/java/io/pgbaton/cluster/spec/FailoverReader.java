@@ -64,15 +64,15 @@ final class FailoverReader {
                     Quantity.text(failover.refusedGap())
                             + " is not shorter than silence ("
                             + Quantity.text(failover.silence())
-                            + "), so a refusal, which is proof, would count later than silence, which is none;"
+                            + "), so refused connections, which prove a failure, would be detected later than a mere timeout;"
                             + " shorten refusedGap");
         }
         if (failover.region() == ClusterSpec.Region.SAME && !anyPair(nodes)) {
             section.refuse(
                     "region",
-                    "same lets automation choose from the old primary's region only, and no region has"
-                            + " two promotable nodes, so it could never choose anybody; write any, or"
-                            + " declare a second node in a region");
+                    "same restricts automatic failover to the old primary's region, but no region has"
+                            + " two promotable nodes, so no standby could ever be promoted; use region: any, or"
+                            + " declare a second promotable node in a region");
         }
         return failover;
     }
@@ -108,7 +108,7 @@ final class FailoverReader {
                         item.value()
                                 + " is used twice (also line "
                                 + before
-                                + "); name each vantage once");
+                                + "); list each vantage only once");
             }
             vantages.add(item.value());
         }
@@ -119,11 +119,11 @@ final class FailoverReader {
                     count
                             + " vantages need a majority of "
                             + (count / 2 + 1)
-                            + ", no better than "
+                            + " and are no more fault-tolerant than "
                             + (count - 1)
-                            + " of which "
+                            + ", of which "
                             + (count - 1) / 2
-                            + " may be lost; name an odd number ("
+                            + " may fail; list an odd number ("
                             + (count - 1)
                             + " with a majority of "
                             + count / 2

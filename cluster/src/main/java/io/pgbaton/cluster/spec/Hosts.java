@@ -39,8 +39,8 @@ public final class Hosts {
                     "\""
                             + host
                             + (six
-                                    ? "\" is not an IPv6 address; correct it, or write a host name"
-                                    : "\" is not an IPv4 address; write four numbers from 0 to 255,"
+                                    ? "\" is not an IPv6 address; correct it, or use a host name"
+                                    : "\" is not an IPv4 address; use four numbers from 0 to 255,"
                                             + " without leading zeros"));
         }
         int first = address.getAddress()[0] & 0xFF;
@@ -51,7 +51,9 @@ public final class Hosts {
                                 || address.isLinkLocalAddress()
                         : first == 0 || first >= 224;
         return nobodys
-                ? Optional.of(host + " is no single server's address; write the server's own")
+                ? Optional.of(
+                        host
+                                + " is a wildcard, multicast, link-local or reserved address; use the server's own address")
                 : Optional.empty();
     }
 
@@ -63,7 +65,7 @@ public final class Hosts {
         try {
             return objection(ServerAddress.parse(endpoint).host());
         } catch (IllegalArgumentException e) {
-            return Optional.of("\"" + endpoint + "\" has " + e.getMessage());
+            return Optional.of("\"" + endpoint + "\" is not a valid address: " + e.getMessage());
         }
     }
 

@@ -27,7 +27,7 @@ final class NodesReader {
 
     private final Uniqueness names = new Uniqueness("give each node its own name");
     private final Uniqueness endpoints =
-            new Uniqueness("a server can be one node only: correct the host or the port");
+            new Uniqueness("each node must be a different server, so correct the host or the port");
     private final Map<String, String> slots = new HashMap<>();
 
     List<ClusterSpec.Node> read(Section spec, SitesReader sites) {
@@ -62,22 +62,23 @@ final class NodesReader {
             section.refuse(
                     "name",
                     name.length()
-                            + " characters are too long for a replication slot's name, which carries the epoch"
-                            + " too; use at most "
+                            + " characters are too long, because the node's replication slot name also includes"
+                            + " the epoch; use at most "
                             + LONGEST_NAME);
         }
         if (TAKEN.contains(name.toLowerCase(Locale.ROOT))) {
             section.refuse(
                     "name",
                     name
-                            + " is what a program of PostgreSQL's calls itself, which could then acknowledge"
-                            + " commits in the node's place; choose another");
+                            + " is the application_name of a PostgreSQL program, which could then acknowledge"
+                            + " commits in the node's place; choose another name");
         }
         String slot = SlotNames.suffix(name);
         if (slot.startsWith("pgbaton_")) {
             section.refuse(
                     "name",
-                    name + " is reserved: pgbaton_... names stand for no node; choose another");
+                    name
+                            + " is reserved: pgbaton uses names that begin with pgbaton_ internally; choose another name");
         }
         String other = slots.putIfAbsent(slot, name);
         if (other != null && !other.equals(name)) {
@@ -88,8 +89,8 @@ final class NodesReader {
                             + other
                             + " would share the replication slot "
                             + slot
-                            + " (case does not count, other characters become _); choose names that stay"
-                            + " distinct");
+                            + " (slot names ignore case and replace punctuation with _); choose names that differ"
+                            + " in a letter or digit");
         }
     }
 
@@ -109,9 +110,9 @@ final class NodesReader {
                     "nodes",
                     String.join(", ", looped)
                             + (looped.size() == 1 ? " listens" : " listen")
-                            + " on a loopback address and the others do not, so that standbys elsewhere"
-                            + " would look for it on their own host; write the address by which all"
-                            + " hosts reach it");
+                            + " on a loopback address and the other nodes do not, so standbys on other hosts"
+                            + " would connect to their own host instead; use an address that all"
+                            + " hosts can reach");
         }
     }
 
@@ -119,14 +120,14 @@ final class NodesReader {
         if (nodes.size() < 2) {
             spec.refuse(
                     "nodes",
-                    "a cluster has at least two nodes, this one has "
+                    "a cluster needs at least two nodes, but this one has "
                             + nodes.size()
                             + "; declare the primary and its standbys");
         } else if (nodes.stream().filter(ClusterSpec.Node::promotable).count() < 2) {
             spec.refuse(
                     "nodes",
-                    "fewer than two nodes are promotable, so nobody could take over from the primary; make"
-                            + " a second one promotable");
+                    "fewer than two nodes are promotable, so no standby could replace the primary; make"
+                            + " a second node promotable");
         }
     }
 }

@@ -52,25 +52,25 @@ public final class PasswordFile {
         try {
             if (!Files.exists(file)) {
                 throw new UnusablePasswordFile(
-                        file, "does not exist; put the " + what + " there, mode 0600");
+                        file, "does not exist; put the " + what + " in this file, with mode 0600");
             }
             if (!Files.isRegularFile(file)) {
                 throw new UnusablePasswordFile(
-                        file, "is not a file; put the " + what + " in a file");
+                        file, "is not a regular file; put the " + what + " in a file");
             }
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
             if (mode.stream().anyMatch(OTHERS::contains)
                     && !handedOver(Files.getAttribute(file, "unix:uid"), mode)) {
                 throw new UnusablePasswordFile(
                         file,
-                        "is open to group or world ("
+                        "has group or world access ("
                                 + PosixFilePermissions.toString(mode)
                                 + "); run: chmod 0600 "
                                 + file);
             }
             if (Files.size(file) > LARGEST) {
                 throw new UnusablePasswordFile(
-                        file, "is larger than any " + what + "; name the right file");
+                        file, "is too large to contain only the " + what + "; check the path");
             }
             String password = firstLine(UserFile.read(file));
             if (password.isEmpty()) {
@@ -80,24 +80,24 @@ public final class PasswordFile {
             if (WITH_HOST.matcher(password).matches()) {
                 throw new UnusablePasswordFile(
                         file,
-                        "is a .pgpass, with host and user before the "
+                        "is in .pgpass format, with a host and user before the "
                                 + what
-                                + "; write a file with the "
+                                + "; use a file that contains the "
                                 + what
                                 + " alone");
             }
             return password;
         } catch (NoSuchFileException e) {
             throw new UnusablePasswordFile(
-                    file, "does not exist; put the " + what + " there, mode 0600");
+                    file, "does not exist; put the " + what + " in this file, with mode 0600");
         } catch (CharacterCodingException e) {
-            throw new UnusablePasswordFile(file, "is not UTF-8 text; write it anew");
+            throw new UnusablePasswordFile(file, "is not UTF-8 text; save it as UTF-8");
         } catch (IOException e) {
             throw new UnusablePasswordFile(
                     file,
                     "cannot be read ("
                             + e.getClass().getSimpleName()
-                            + "); check its owner and the folders above it");
+                            + "); check its owner and the permissions of its parent directories");
         }
     }
 

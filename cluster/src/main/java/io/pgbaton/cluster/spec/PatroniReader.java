@@ -19,23 +19,23 @@ final class PatroniReader {
     private static final Map<String, String> ELSEWHERE =
             Map.of(
                     "nodes",
-                    "pgbaton reads the members from Patroni's own keys; remove the list",
+                    "pgbaton reads the members from Patroni's etcd keys; remove the list",
                     "durability",
-                    "set synchronous_mode by patronictl edit-config instead",
+                    "set synchronous_mode with patronictl edit-config instead",
                     "fence",
-                    "Patroni's watchdog does that; remove the section",
+                    "Patroni's watchdog fences the old primary; remove the section",
                     "restart",
                     "use patronictl restart; remove the section",
                     "backup",
-                    "only epochs that pgbaton has sealed are archived; remove the section and keep your own backups",
+                    "pgbaton archives WAL only for clusters whose failovers it performs; remove the section and keep your own backups",
                     "sites",
-                    "two sites are led over plain streaming replication only; remove the section",
+                    "two sites are supported only with engine: streaming; remove the section",
                     "rejoin",
-                    "Patroni brings an old primary back; remove the section");
+                    "Patroni rejoins old primaries itself; remove the section");
 
     private static final ScalarReader<String> SCOPE =
             ScalarReader.text(
-                    Pattern.compile("[^/\\s\\p{Cntrl}]+"), "Patroni's scope, without blanks and /");
+                    Pattern.compile("[^/\\s\\p{Cntrl}]+"), "Patroni's scope, without spaces or /");
 
     private static final ScalarReader<String> NAMESPACE =
             scalar -> {
@@ -44,7 +44,7 @@ final class PatroniReader {
                     throw new ScalarReader.Refused(
                             "\""
                                     + ScalarReader.shown(value)
-                                    + "\" does not fit; write what Patroni's keys begin with, for"
+                                    + "\" is not valid; use the prefix of Patroni's etcd keys, for"
                                     + " example /service",
                             // Patroni also adds a missing leading slash (patroni/dcs/__init__.py).
                             value.matches("[A-Za-z0-9._/-]*") ? "/" + value : null);
@@ -68,7 +68,7 @@ final class PatroniReader {
         if ((patroni.certificate() == null) != (patroni.key() == null)) {
             section.refuse(
                     patroni.key() == null ? "key" : "certificate",
-                    "is missing; certificate and key go together");
+                    "is missing; certificate and key must be set together");
         }
         section.end();
         ClusterSpec.Credentials credentials = credentials(spec);
@@ -104,7 +104,9 @@ final class PatroniReader {
      */
     private static ClusterSpec.Credentials credentials(Section spec) {
         Section section = spec.requiredSection("credentials");
-        String unused = NOT_HERE + "pgbaton only looks at a Patroni cluster; remove the role";
+        String unused =
+                NOT_HERE
+                        + "pgbaton needs only the monitor role for a Patroni cluster; remove this role";
         section.foreign("control", unused);
         section.foreign("replication", unused);
         ClusterSpec.Role monitor = CredentialsReader.ofServer(section.requiredSection("monitor"));

@@ -7,7 +7,7 @@ public final class PlaceName {
 
     /** The description of {@link #PATTERN} in error messages. */
     public static final String WORDS =
-            "at most 63 letters, digits, hyphens, dots and underscores, a letter or digit first and last";
+            "at most 63 letters, digits, hyphens, dots and underscores, beginning and ending with a letter or digit";
 
     static final Pattern PATTERN = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
 

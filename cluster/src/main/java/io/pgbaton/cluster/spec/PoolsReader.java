@@ -17,14 +17,14 @@ final class PoolsReader {
 
     private static final Map<String, String> LATER_TYPES =
             Map.of(
-                    "haproxy", "declare only pgbouncer and pgpool pools for now",
-                    "kubernetes", "declare only pgbouncer and pgpool pools for now");
+                    "haproxy", "use pgbouncer or pgpool",
+                    "kubernetes", "use pgbouncer or pgpool");
 
     private static final Map<String, String> LATER_ROUTES =
             Map.of(
-                    "standbys", "only primary is, so far",
-                    "replicas", "only primary is, so far",
-                    "any", "only primary is, so far");
+                    "standbys", "use primary",
+                    "replicas", "use primary",
+                    "any", "use primary");
 
     private static final Path PLACEHOLDER = Path.of("/");
 
@@ -33,7 +33,8 @@ final class PoolsReader {
 
     private final Uniqueness names = new Uniqueness("give each pool its own name");
     private final Uniqueness admins =
-            new Uniqueness("a pool is declared once: correct the address or merge the databases");
+            new Uniqueness(
+                    "declare each pool only once: correct the address, or merge the lists of databases");
 
     private final Map<Path, ClusterSpec.Pool> fragments = new HashMap<>();
 
@@ -69,12 +70,12 @@ final class PoolsReader {
                 section.refuse(
                         "admin",
                         pool.admin()
-                                + " is a node's PostgreSQL; write where the pool's own admin console listens");
+                                + " is the address of a PostgreSQL node; use the address of the pool's admin console");
             } else if (!admin.isEmpty() && servers.contains(Hosts.key(pool.endpoint()))) {
                 section.refuse(
                         "port",
                         pool.endpoint()
-                                + " is a node's PostgreSQL; write where pgpool's clients connect (port of"
+                                + " is the address of a PostgreSQL node; use the port on which pgpool accepts clients (port in"
                                 + " pgpool.conf)");
             }
             checkFragment(pool, credentials, section);
@@ -108,13 +109,13 @@ final class PoolsReader {
                             + via
                             + NearestName.to(via, pools.keySet())
                                     .map(name -> "; did you mean " + name + "?")
-                                    .orElse("; declare it, too"));
+                                    .orElse("; declare that pool too"));
         } else if (behind.type() != ClusterSpec.PoolType.PGPOOL) {
             section.refuse(
                     "via",
                     via
-                            + " is no pgpool; name a pool of type pgpool, or remove via to lead to the"
-                            + " primary itself");
+                            + " is not a pgpool pool; name a pool of type pgpool, or remove via to route directly to the"
+                            + " primary");
         }
         return true;
     }
@@ -142,15 +143,14 @@ final class PoolsReader {
         if (kept.contains(file)) {
             section.refuse(
                     "fragment",
-                    file
-                            + " is a password file, which would be overwritten; name a file of its own");
+                    file + " is a password file, which would be overwritten; use a separate file");
         }
         if (file.endsWith("pgbouncer.ini")) {
             section.refuse(
                     "fragment",
                     file
-                            + " is PgBouncer's own file, which would be overwritten; name another one, and"
-                            + " take it in there by %include "
+                            + " is PgBouncer's main configuration file, which would be overwritten; use a separate file, and"
+                            + " include it from there with %include "
                             + file.resolveSibling("pgbaton/databases.ini"));
         }
         ClusterSpec.Pool other = fragments.putIfAbsent(file, pool);
@@ -160,10 +160,10 @@ final class PoolsReader {
             section.refuse(
                     "fragment",
                     file
-                            + " is the fragment of pool "
+                            + " is also the fragment of pool "
                             + other.name()
-                            + " too, for other databases: each would overwrite the other's; give each pool"
-                            + " its own");
+                            + ", which has different databases, so the pools would overwrite each other's entries; give each pool"
+                            + " its own file");
         }
     }
 
@@ -209,13 +209,15 @@ final class PoolsReader {
     }
 
     private static void checkPgpool(Section section, String admin, int port) {
-        section.foreign("fragment", "belongs to pgbouncer pools; remove it");
-        section.foreign("via", "belongs to pgbouncer pools: pgpool leads to the nodes; remove it");
+        section.foreign("fragment", "applies only to pgbouncer pools; remove the key");
+        section.foreign(
+                "via",
+                "applies only to pgbouncer pools, because pgpool routes directly to the nodes; remove the key");
         if (adminPort(admin) == port) {
             section.refuse(
                     "admin",
                     admin
-                            + " is where its clients connect; write the port of PCP (pcp_port of"
+                            + " is pgpool's address for clients; use its PCP port (pcp_port in"
                             + " pgpool.conf, 9898 by default)");
         }
     }
@@ -234,7 +236,7 @@ final class PoolsReader {
             if (item.value().equals("pgbouncer")) {
                 section.refuse(
                         "databases",
-                        "pgbouncer is the admin console and leads to no server; list the databases that"
+                        "pgbouncer is the name of the admin console, not of a real database; list the databases that"
                                 + " clients use");
             }
             databases.add(item.value());

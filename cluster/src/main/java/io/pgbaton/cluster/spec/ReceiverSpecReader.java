@@ -71,7 +71,8 @@ public final class ReceiverSpecReader {
         }
         List<Section.Item<String>> clusters = section.list("clusters", ValueSyntax.NAME);
         if (section.has("clusters") && clusters.isEmpty()) {
-            section.refuse("clusters", "names none; leave it out to hear of all");
+            section.refuse(
+                    "clusters", "is empty; remove the key to receive the alerts of all clusters");
         }
         section.end();
         return new ReceiverSpec(
@@ -98,7 +99,7 @@ public final class ReceiverSpecReader {
                     case PAGERDUTY -> "PagerDuty";
                     case ALERTMANAGER -> "Alertmanager";
                 };
-        return receiver + " checks no signature; leave it out";
+        return receiver + " does not verify signatures; remove the key";
     }
 
     private static @Nullable Path file(Section section, String key, boolean required) {

@@ -87,7 +87,7 @@ interface ScalarReader<T> {
             String value = string(scalar);
             if (!shape.matcher(value).matches()) {
                 throw new Refused(
-                        "\"" + shown(value) + "\" does not fit; write " + expected,
+                        "\"" + shown(value) + "\" is not valid; use " + expected,
                         value.length() > LONGEST_CORRECTED ? null : plain.apply(value));
             }
             return value;
@@ -102,7 +102,7 @@ interface ScalarReader<T> {
                 throw new Refused(
                         "\""
                                 + shown(value)
-                                + "\" is not a whole number; write one from "
+                                + "\" is not an integer; use an integer from "
                                 + least
                                 + " to "
                                 + greatest,
@@ -112,7 +112,7 @@ interface ScalarReader<T> {
             if (number < least || number > greatest) {
                 throw new Refused(
                         number
-                                + " is out of range; write a number from "
+                                + " is out of range; use a number from "
                                 + least
                                 + " to "
                                 + greatest);
@@ -147,13 +147,13 @@ interface ScalarReader<T> {
                                             new Refused(
                                                     "\""
                                                             + shown(value)
-                                                            + "\" is not a duration; write a whole number with its unit, for"
+                                                            + "\" is not a duration; use an integer with a unit, for"
                                                             + " example 100ms, 3s, 15m, 2h",
                                                     PlainValue.duration(value)));
             if (duration.compareTo(least) < 0 || duration.compareTo(greatest) > 0) {
                 throw new Refused(
                         value
-                                + " is out of range; write a duration from "
+                                + " is out of range; use a duration from "
                                 + Quantity.text(least)
                                 + " to "
                                 + Quantity.text(greatest));
@@ -171,8 +171,8 @@ interface ScalarReader<T> {
                                         new Refused(
                                                 "\""
                                                         + shown(scalar.getValue())
-                                                        + "\" is not a size; write bytes or a whole number with"
-                                                        + " its unit, for example 65536, 64kB, 1MiB",
+                                                        + "\" is not a size; use a number of bytes or an integer with"
+                                                        + " a unit, for example 65536, 64kB, 1MiB",
                                                 PlainValue.size(scalar.getValue())));
     }
 
@@ -184,16 +184,18 @@ interface ScalarReader<T> {
                 throw new Refused(
                         "\""
                                 + shown(value)
-                                + "\" is not an absolute path; write one that begins with /");
+                                + "\" is not an absolute path; use a path that begins with /");
             }
             if (value.endsWith("/") || value.chars().anyMatch(Character::isISOControl)) {
                 throw new Refused(
-                        "\"" + shown(value) + "\" is no file's path; name the file itself");
+                        "\""
+                                + shown(value)
+                                + "\" is not a valid file path; it must not end with / or contain control characters");
             }
             try {
                 return Path.of(value);
             } catch (InvalidPathException e) {
-                throw new Refused("\"" + shown(value) + "\" cannot be a path: " + e.getReason());
+                throw new Refused("\"" + shown(value) + "\" is not a valid path: " + e.getReason());
             }
         };
     }
@@ -209,7 +211,8 @@ interface ScalarReader<T> {
             String value = scalar.getValue();
             String notYet = later.get(value);
             if (notYet != null) {
-                throw new Refused(value + " is not in this version of pgbaton; " + notYet);
+                throw new Refused(
+                        value + " is not supported by this version of pgbaton; " + notYet);
             }
             List<String> known =
                     names(type).stream().filter(name -> !later.containsKey(name)).toList();
@@ -222,7 +225,7 @@ interface ScalarReader<T> {
                 throw new Refused(
                         "\""
                                 + shown(value)
-                                + "\" is unknown; write "
+                                + "\" is unknown; use "
                                 + String.join(" or ", known)
                                 + meant,
                         PlainValue.oneOf(known, value));
@@ -242,9 +245,9 @@ interface ScalarReader<T> {
         if (!scalar.getTag().equals(Tag.STR)) {
             throw new Refused(
                     shown(scalar.getValue())
-                            + " is read as a "
+                            + " has the YAML type "
                             + shown(scalar.getTag().getValue().replaceFirst("(?s)^.*[:!]", ""))
-                            + "; put it in quotes if text is meant");
+                            + "; put it in quotes to make it a string");
         }
         return scalar.getValue();
     }

@@ -35,10 +35,10 @@ public record Schedule(String cron, ZoneId zone) {
             next = executions(cron).nextExecution(ANY.atZone(ZoneOffset.UTC));
         } catch (RuntimeException e) {
             // The parser throws several types of exception for invalid input.
-            throw new IllegalArgumentException(cron + " is no schedule", e);
+            throw new IllegalArgumentException(cron + " is not a valid cron schedule", e);
         }
         if (next.isEmpty()) {
-            throw new IllegalArgumentException(cron + " names a time that never comes");
+            throw new IllegalArgumentException(cron + " specifies a time that never occurs");
         }
     }
 

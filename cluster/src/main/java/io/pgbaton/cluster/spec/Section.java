@@ -48,7 +48,10 @@ final class Section {
         int line = lineOf(node);
         Map<String, Entry> entries = new LinkedHashMap<>();
         if (!(node instanceof MappingNode mapping)) {
-            problems.add(line, path, kind(node) + " stands where keys with values are expected");
+            problems.add(
+                    line,
+                    path,
+                    kind(node) + " was found where a mapping of keys to values is expected");
             return new Section(path, line, entries, problems, true);
         }
         for (NodeTuple tuple : mapping.getValue()) {
@@ -62,7 +65,7 @@ final class Section {
                 entries.put(key.getValue(), new Entry(at, tuple.getValueNode()));
             } else {
                 String reason =
-                        "is written twice (also line " + before.line() + "); keep one of them";
+                        "is set twice (also line " + before.line() + "); remove one of them";
                 problems.add(at, child(path, key.getValue()), reason);
             }
         }
@@ -134,7 +137,9 @@ final class Section {
                     list.add(new Item<>(reading.of(scalar), lineOf(node)));
                 } else {
                     problems.add(
-                            lineOf(node), at, kind(node) + " stands where one value is expected");
+                            lineOf(node),
+                            at,
+                            kind(node) + " was found where a single value is expected");
                 }
             } catch (ScalarReader.Refused e) {
                 problems.add((ScalarNode) node, at, e);
@@ -149,7 +154,7 @@ final class Section {
         if (find(key) == null) {
             missing(key);
         } else if (find(key) instanceof SequenceNode nodes && nodes.getValue().isEmpty()) {
-            refuse(key, "is empty; list at least one");
+            refuse(key, "is empty; list at least one value");
         }
         return list;
     }
@@ -226,7 +231,7 @@ final class Section {
     private String meant(String key) {
         return NearestName.to(key, known)
                 .map(name -> "did you mean " + name + "?")
-                .orElse("known here: " + String.join(", ", known));
+                .orElse("valid keys here: " + String.join(", ", known));
     }
 
     private List<Node> items(String key) {
@@ -235,7 +240,7 @@ final class Section {
             return sequence.getValue();
         }
         if (node != null) {
-            String reason = kind(node) + " stands where a list is expected";
+            String reason = kind(node) + " was found where a list is expected";
             if (node instanceof ScalarNode one
                     && one.getTag().equals(Tag.STR)
                     && one.getValue().matches("[A-Za-z0-9_][\\w.-]*")) {
@@ -252,7 +257,8 @@ final class Section {
 
     private <T> T scalar(Node node, String at, T fallback, ScalarReader<T> reading) {
         if (!(node instanceof ScalarNode scalar) || scalar.getTag().equals(Tag.NULL)) {
-            problems.add(lineOf(node), at, kind(node) + " stands where one value is expected");
+            problems.add(
+                    lineOf(node), at, kind(node) + " was found where a single value is expected");
             return fallback;
         }
         try {

@@ -50,7 +50,9 @@ final class SitesReader {
             section.end();
         }
         if (!first.isEmpty() && first.equals(second)) {
-            section.refuse("second", first + " is the first site's name; give each site its own");
+            section.refuse(
+                    "second",
+                    first + " is already the name of the first site; give each site its own name");
         }
     }
 
@@ -58,7 +60,8 @@ final class SitesReader {
         String name = ValueSyntax.NAME.of(scalar);
         if (!first.isEmpty() && !second.isEmpty() && !List.of(first, second).contains(name)) {
             throw new ScalarReader.Refused(
-                    "%s is no site of spec.sites; write %s or %s".formatted(name, first, second));
+                    "%s is not declared in spec.sites; use %s or %s"
+                            .formatted(name, first, second));
         }
         return name;
     }
@@ -73,13 +76,16 @@ final class SitesReader {
         pools.put(pool, site(section));
         if (declared && pool.type() != ClusterSpec.PoolType.PGBOUNCER) {
             section.refuse(
-                    "type", "only PgBouncer is led across two sites; declare pgbouncer pools only");
+                    "type",
+                    "only PgBouncer is supported with two sites; declare only pgbouncer pools");
         }
     }
 
     private String site(Section section) {
         if (!declared) {
-            section.foreign("site", "needs spec.sites, which names both; add that, or remove this");
+            section.foreign(
+                    "site",
+                    "requires spec.sites, which names both sites; add that section, or remove this key");
             return "";
         }
         return section.required("site", "", this::name);
@@ -120,7 +126,7 @@ final class SitesReader {
         if (promotable < needed && !site.isEmpty()) {
             spec.refuse(
                     "nodes",
-                    "site %s needs %d promotable nodes to serve by itself, and has %d; declare more there"
+                    "site %s needs %d promotable nodes to run as the active site, but has %d; declare more nodes at that site"
                             .formatted(site, needed, promotable));
         }
     }

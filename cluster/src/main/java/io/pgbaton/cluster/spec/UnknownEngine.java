@@ -9,7 +9,7 @@ public final class UnknownEngine extends RuntimeException {
 
     UnknownEngine(String cluster, String engine) {
         super(
-                "cluster %s has the engine %s, which this version of pgbaton does not know and leaves alone"
+                "cluster %s uses the engine %s, which this version of pgbaton does not support, so it does not manage the cluster"
                         .formatted(cluster, ScalarReader.shown(engine)));
     }
 }

@@ -23,7 +23,7 @@ final class ValueSyntax {
     static final ScalarReader<String> NAME =
             ScalarReader.text(
                     Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"),
-                    "at most 63 lower-case letters, digits and hyphens, no hyphen first or last");
+                    "at most 63 lower-case letters, digits and hyphens, not beginning or ending with a hyphen");
 
     /**
      * Reads a node name. It is also the standby's application_name and, with special characters
@@ -32,12 +32,12 @@ final class ValueSyntax {
     static final ScalarReader<String> NODE =
             ScalarReader.text(
                     Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*"),
-                    "letters, digits, hyphens, dots and underscores, a letter or digit first");
+                    "letters, digits, hyphens, dots and underscores, beginning with a letter or digit");
 
     static final ScalarReader<String> HOST =
             ScalarReader.text(
                             Pattern.compile(HOST_NAME + "|" + IPV6),
-                            "a host name or an address; the port has a key of its own",
+                            "a host name or an IP address, and set the port with the separate key port",
                             PlainValue::host)
                     .unless(Hosts::objection);
 
@@ -52,7 +52,7 @@ final class ValueSyntax {
     static final ScalarReader<String> ROLE =
             ScalarReader.text(
                             Pattern.compile("[^\\s\\p{Cntrl}'\"\\\\]{1,63}"),
-                            "a role's name of at most 63 characters, without blanks, quotes and"
+                            "a role name of at most 63 characters, without spaces, quotes or"
                                     + " backslashes")
                     .unless(ValueSyntax::noRole);
 
@@ -63,13 +63,13 @@ final class ValueSyntax {
     static final ScalarReader<String> DATABASE =
             ScalarReader.text(
                     Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}"),
-                    "a database's name of letters, digits, _, - and .; PgBouncer's file takes no"
-                            + " other in a name");
+                    "a database name of letters, digits, _, - and .; PgBouncer's configuration file allows no"
+                            + " other characters in a name");
 
     static final ScalarReader<String> WORD =
             ScalarReader.text(
                     Pattern.compile("[^\\p{Cntrl}]+"),
-                    "a program or an argument that is not empty, in one line");
+                    "a non-empty program name or argument on a single line");
 
     /**
      * Reads the value of a connection parameter. A scalar that YAML parses as a number is accepted
@@ -82,7 +82,7 @@ final class ValueSyntax {
                     throw new ScalarReader.Refused(
                             "\""
                                     + ScalarReader.shown(value)
-                                    + "\" does not fit; write a value that is not empty, in one line");
+                                    + "\" is not valid; use a non-empty value on a single line");
                 }
                 return value;
             };
@@ -106,11 +106,11 @@ final class ValueSyntax {
             return Optional.of(
                     "\""
                             + ScalarReader.shown(name)
-                            + "\" has more than 63 bytes; PostgreSQL cuts it off");
+                            + "\" has more than 63 bytes, so PostgreSQL would truncate it; use a shorter name");
         }
         String lower = name.toLowerCase(Locale.ROOT);
         return lower.startsWith("pg_") || lower.equals("public") || lower.equals("none")
-                ? Optional.of(name + " is reserved by PostgreSQL; name a role that can log in")
+                ? Optional.of(name + " is reserved by PostgreSQL; use a role that can log in")
                 : Optional.empty();
     }
 }

@@ -87,7 +87,7 @@ final class ClusterParts {
             readDeclared(part);
         } catch (IllegalArgumentException e) {
             LOG.errorf(
-                    "unreadable value in store, the one before stays in force cluster=%s key=%s"
+                    "cannot parse etcd value, keeping the previous one cluster=%s key=%s"
                             + " reason=%s",
                     cluster, part, e.getMessage());
         }
@@ -166,11 +166,13 @@ final class ClusterParts {
         } catch (UnknownEngine e) {
             spec = null;
             specError = e.getMessage();
-            LOG.infof("cluster left alone cluster=%s reason=%s", cluster, specError);
+            LOG.infof(
+                    "ignoring cluster with unsupported engine cluster=%s reason=%s",
+                    cluster, specError);
         } catch (RuntimeException e) {
             specError = e.getMessage() == null ? e.toString() : e.getMessage();
             LOG.errorf(
-                    "cluster spec refused, the one before stays in force cluster=%s reason=%s",
+                    "stored cluster file is invalid, keeping the previous one cluster=%s reason=%s",
                     cluster, specError);
         }
     }

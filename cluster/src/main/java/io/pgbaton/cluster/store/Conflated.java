@@ -36,7 +36,7 @@ final class Conflated<T> {
             try {
                 consumer.accept(value);
             } catch (RuntimeException e) {
-                LOG.errorf(e, "consumer failed name=%s", name);
+                LOG.errorf(e, "could not process update name=%s", name);
             }
         }
     }

@@ -37,7 +37,7 @@ public final class Json {
         try {
             return MAPPER.writeValueAsString(value);
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("cannot write " + value, e);
+            throw new UncheckedIOException("cannot serialize " + value, e);
         }
     }
 
@@ -51,7 +51,7 @@ public final class Json {
             return MAPPER.readValue(json, type);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
-                    "not a " + type.getSimpleName() + ": " + e.getMessage(), e);
+                    "cannot parse JSON as " + type.getSimpleName() + ": " + e.getMessage(), e);
         }
     }
 }

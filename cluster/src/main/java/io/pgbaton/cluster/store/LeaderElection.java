@@ -143,10 +143,11 @@ public final class LeaderElection implements AutoCloseable {
                 takePart();
             } catch (StoreUnavailable e) {
                 LOG.debugf(
-                        "not standing, store is away key=%s reason=%s", key.path(), e.getMessage());
+                        "cannot join leader election, etcd is unavailable key=%s reason=%s",
+                        key.path(), e.getMessage());
                 sleep(RETRY);
             } catch (RuntimeException e) {
-                LOG.errorf(e, "candidacy failed key=%s", key.path());
+                LOG.errorf(e, "leader election failed key=%s", key.path());
                 sleep(RETRY);
             }
         }
@@ -193,13 +194,13 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     private void serve(Fence fence, Lease lease) {
-        LOG.infof("elected key=%s token=%d", key.path(), fence.token());
+        LOG.infof("elected leader key=%s token=%d", key.path(), fence.token());
         lease.onLost(wake::release);
         listener.onElected(fence, lease);
         while (!closed && lease.remaining().isPositive() && stillOurs(fence)) {
             sleep(slowTimer);
         }
-        LOG.infof("term ended key=%s token=%d", key.path(), fence.token());
+        LOG.infof("leadership ended key=%s token=%d", key.path(), fence.token());
         listener.onLost();
     }
 
@@ -232,7 +233,7 @@ public final class LeaderElection implements AutoCloseable {
                 watch.close();
             }
         } catch (Exception e) {
-            LOG.debugf(e, "watch not closed");
+            LOG.debugf(e, "could not close etcd watch");
         }
     }
 }

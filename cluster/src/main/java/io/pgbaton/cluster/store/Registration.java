@@ -69,7 +69,7 @@ public final class Registration implements AutoCloseable {
                 release();
             }
         } catch (StoreUnavailable e) {
-            LOG.warnf("not registered key=%s reason=%s", key.path(), e.getMessage());
+            LOG.warnf("could not register in etcd key=%s reason=%s", key.path(), e.getMessage());
             release();
         }
     }

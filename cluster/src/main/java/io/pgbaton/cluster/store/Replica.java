@@ -115,7 +115,7 @@ public final class Replica implements AutoCloseable {
             if (!away) {
                 away = true;
                 LOG.infof(
-                        "store is away, what is known stays prefix=%s reason=%s",
+                        "etcd is unavailable, keeping cached state prefix=%s reason=%s",
                         prefix, e.getMessage());
             }
             answers = false;
@@ -208,7 +208,7 @@ public final class Replica implements AutoCloseable {
                 await(read() ? every : RETRY);
             }
         } catch (InterruptedException e) {
-            LOG.debugf("closed prefix=%s", prefix);
+            LOG.debugf("etcd cache closed prefix=%s", prefix);
         }
     }
 
@@ -269,7 +269,7 @@ public final class Replica implements AutoCloseable {
         } catch (StoreUnavailable e) {
             throw e;
         } catch (RuntimeException e) {
-            LOG.errorf(e, "listener failed prefix=%s", prefix);
+            LOG.errorf(e, "etcd cache listener failed prefix=%s", prefix);
         }
     }
 
@@ -318,7 +318,7 @@ public final class Replica implements AutoCloseable {
             try {
                 open.close();
             } catch (Exception e) {
-                LOG.debugf(e, "watch not closed prefix=%s", prefix);
+                LOG.debugf(e, "could not close etcd watch prefix=%s", prefix);
             }
         }
     }
@@ -351,7 +351,11 @@ public final class Replica implements AutoCloseable {
             try {
                 listener.changed(next);
             } catch (RuntimeException e) {
-                LOG.errorf(e, "listener failed prefix=%s revision=%d", prefix, next.revision());
+                LOG.errorf(
+                        e,
+                        "etcd cache listener failed prefix=%s revision=%d",
+                        prefix,
+                        next.revision());
             } finally {
                 synchronized (this) {
                     telling = false;

@@ -67,7 +67,7 @@ public final class UserFile {
     public static String read(InputStream in) throws IOException {
         byte[] content = in.readNBytes(LARGEST + 1);
         if (content.length > LARGEST) {
-            throw new IOException("it has more than " + (LARGEST >> 20) + " MiB");
+            throw new IOException("the file is larger than " + (LARGEST >> 20) + " MiB");
         }
         String text = decoded(content);
         if (text.indexOf('\0') >= 0) {
@@ -86,6 +86,6 @@ public final class UserFile {
                         .toString();
             }
         }
-        throw new AssertionError("a file without a mark has none");
+        throw new AssertionError("Mark.NONE must match every file");
     }
 }

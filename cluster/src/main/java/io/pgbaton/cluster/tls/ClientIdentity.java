@@ -46,7 +46,7 @@ final class ClientIdentity extends X509ExtendedKeyManager {
             pair = read(certificate, key, passphrase);
         } catch (UnusablePem e) {
             LOG.warnf(
-                    "certificate not replaced, the one before it is used reason=%s",
+                    "could not reload TLS client certificate, using the previous one reason=%s",
                     e.getMessage());
         }
         return Arrays.asList(keyTypes).contains(pair.key.getAlgorithm()) ? ALIAS : null;

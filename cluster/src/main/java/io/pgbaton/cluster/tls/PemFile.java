@@ -44,11 +44,12 @@ final class PemFile {
                             .map(X509Certificate.class::cast)
                             .toList();
             if (found.isEmpty()) {
-                throw new UnusablePem(file, "holds no certificate");
+                throw new UnusablePem(file, "contains no certificate");
             }
             return found;
         } catch (CertificateException e) {
-            throw new UnusablePem(file, "holds no certificates in PEM (" + e.getMessage() + ")");
+            throw new UnusablePem(
+                    file, "contains no certificate in valid PEM format (" + e.getMessage() + ")");
         }
     }
 
@@ -83,12 +84,12 @@ final class PemFile {
                             .map(X509CRL.class::cast)
                             .toList();
             if (found.isEmpty()) {
-                throw new UnusablePem(file, "holds no certificate revocation list");
+                throw new UnusablePem(file, "contains no certificate revocation list");
             }
             return found;
         } catch (CertificateException | CRLException e) {
             throw new UnusablePem(
-                    file, "holds no certificate revocation list (" + e.getMessage() + ")");
+                    file, "contains no certificate revocation list (" + e.getMessage() + ")");
         }
     }
 
@@ -112,7 +113,7 @@ final class PemFile {
         } catch (NoSuchFileException e) {
             throw new UnusablePem(file, "does not exist");
         } catch (AccessDeniedException e) {
-            throw new UnusablePem(file, "may not be read by this user");
+            throw new UnusablePem(file, "cannot be read by this user (permission denied)");
         } catch (IOException e) {
             throw new UnusablePem(file, "cannot be read (" + e.getMessage() + ")");
         }

@@ -67,18 +67,20 @@ final class PrivateKeys {
         Matcher pem = PEM.matcher(new String(content, StandardCharsets.US_ASCII));
         boolean armored = pem.find();
         if (!armored && (content.length == 0 || content[0] != SEQUENCE)) {
-            throw new UnusablePem(file, "holds no private key");
+            throw new UnusablePem(file, "contains no private key");
         }
         if (armored && pem.group(2).contains("ENCRYPTED")) {
             throw new UnusablePem(
-                    file, "holds a key with OpenSSL's traditional encryption; " + CONVERT);
+                    file,
+                    "contains a key with OpenSSL's traditional encryption, which is not supported; "
+                            + CONVERT);
         }
         PKCS8EncodedKeySpec key;
         try {
             byte[] der = armored ? Base64.getMimeDecoder().decode(pem.group(2)) : content;
             key = new PKCS8EncodedKeySpec(pkcs8(file, der, passphrase));
         } catch (IllegalArgumentException e) {
-            throw new UnusablePem(file, "holds a key that is damaged or in an unknown format");
+            throw new UnusablePem(file, "contains a key that is damaged or in an unknown format");
         }
         for (String algorithm : List.of("RSA", "EC", "EdDSA")) {
             try {
@@ -86,10 +88,11 @@ final class PrivateKeys {
             } catch (InvalidKeySpecException e) {
                 // The key uses another algorithm; try the next one.
             } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("this Java knows no keys of " + algorithm, e);
+                throw new IllegalStateException(
+                        "this JVM does not support the key algorithm " + algorithm, e);
             }
         }
-        throw new UnusablePem(file, "holds a key that is neither RSA, EC nor EdDSA");
+        throw new UnusablePem(file, "contains a key that is not RSA, EC or EdDSA");
     }
 
     /**
@@ -123,7 +126,7 @@ final class PrivateKeys {
     private static byte[] decrypted(Path file, byte[] der, @Nullable String passphrase) {
         if (passphrase == null) {
             throw new UnusablePem(
-                    file, "holds an encrypted key, and no passphrase was given; " + CONVERT);
+                    file, "contains an encrypted key, but no passphrase was given; " + CONVERT);
         }
         try {
             EncryptedPrivateKeyInfo encrypted = new EncryptedPrivateKeyInfo(der);
@@ -135,7 +138,7 @@ final class PrivateKeys {
                     encrypted.getAlgParameters());
             return encrypted.getKeySpec(cipher).getEncoded();
         } catch (IOException | NoSuchAlgorithmException e) {
-            throw new UnusablePem(file, "holds a key whose cipher is not supported; " + CONVERT);
+            throw new UnusablePem(file, "contains a key whose cipher is not supported; " + CONVERT);
         } catch (GeneralSecurityException e) {
             throw new UnusablePem(file, "cannot be decrypted with the given passphrase");
         }

@@ -29,7 +29,7 @@ public record ServerPair(List<X509Certificate> chain, PrivateKey key) {
     public static ServerPair read(Path certificate, Path key) {
         ServerPair pair = new ServerPair(PemFile.certificates(certificate), PemFile.key(key));
         if (!pair.fits()) {
-            throw new UnusablePem(key, "is not the key of the certificate in " + certificate);
+            throw new UnusablePem(key, "does not match the certificate in " + certificate);
         }
         return pair;
     }

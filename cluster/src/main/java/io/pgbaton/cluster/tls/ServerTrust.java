@@ -62,7 +62,7 @@ final class ServerTrust extends X509ExtendedTrustManager {
                     .findFirst()
                     .orElseThrow();
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("no certificates can be checked", e);
+            throw new IllegalStateException("could not initialize TLS certificate verification", e);
         }
     }
 
@@ -81,7 +81,7 @@ final class ServerTrust extends X509ExtendedTrustManager {
                 java = read(authority);
             } catch (UnusablePem e) {
                 LOG.warnf(
-                        "authority not replaced, the one before it counts reason=%s",
+                        "could not reload CA certificates, using the previous ones reason=%s",
                         e.getMessage());
             }
         }
@@ -105,7 +105,9 @@ final class ServerTrust extends X509ExtendedTrustManager {
             try {
                 question.ask(read(others.get()));
             } catch (UnusablePem unusable) {
-                LOG.warnf("system's authorities not read reason=%s", unusable.getMessage());
+                LOG.warnf(
+                        "could not read the system's CA certificates reason=%s",
+                        unusable.getMessage());
                 throw e;
             }
         }
@@ -132,19 +134,19 @@ final class ServerTrust extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
             throws CertificateException {
-        throw new CertificateException("for servers only");
+        throw new CertificateException("this trust manager verifies only servers");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
             throws CertificateException {
-        throw new CertificateException("for servers only");
+        throw new CertificateException("this trust manager verifies only servers");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type)
             throws CertificateException {
-        throw new CertificateException("for servers only");
+        throw new CertificateException("this trust manager verifies only servers");
     }
 
     @Override

@@ -23,7 +23,7 @@ public record TlsFiles(@Nullable Path authority, @Nullable Path certificate, @Nu
 
     public TlsFiles {
         if ((certificate == null) != (key == null)) {
-            throw new IllegalArgumentException("a certificate and its key are given together");
+            throw new IllegalArgumentException("a certificate and its key must be given together");
         }
     }
 
@@ -72,7 +72,7 @@ public record TlsFiles(@Nullable Path authority, @Nullable Path certificate, @Nu
                     null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 }

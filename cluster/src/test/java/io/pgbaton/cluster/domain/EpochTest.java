@@ -38,6 +38,6 @@ class EpochTest {
         // When, Then
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Epoch(-1))
-                .withMessage("an epoch is not negative: -1");
+                .withMessage("an epoch must not be negative: -1");
     }
 }

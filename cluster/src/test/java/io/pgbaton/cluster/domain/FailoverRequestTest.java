@@ -56,8 +56,7 @@ class FailoverRequestTest {
         // Then
         assertThat(order.told())
                 .isEqualTo(
-                        "forced by ann, without the word of pg3, who says that the old primary is"
-                                + " off: the room burns");
+                        "forced by ann, accepting the loss of commits that exist only on pg3, with the old primary declared powered off or isolated: the room burns");
     }
 
     @Test

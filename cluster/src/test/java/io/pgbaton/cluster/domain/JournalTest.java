@@ -59,7 +59,7 @@ class JournalTest {
         // When, Then
         assertThatIllegalStateException()
                 .isThrownBy(() -> chosen.choosing(candidate("pg3"), Map.of()))
-                .withMessage("epoch 5 has a candidate already");
+                .withMessage("epoch 5 already has a candidate");
     }
 
     @Test
@@ -76,7 +76,7 @@ class JournalTest {
         // When, Then
         assertThatIllegalStateException()
                 .isThrownBy(() -> readopting.choosing(candidate("pg2"), Map.of()))
-                .withMessage("epoch 5: PROMOTING after READOPTING");
+                .withMessage("epoch 5: PROMOTING cannot follow READOPTING");
     }
 
     @Test

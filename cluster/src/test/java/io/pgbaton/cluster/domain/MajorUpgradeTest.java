@@ -20,16 +20,22 @@ class MajorUpgradeTest {
 
         // Then
         assertThat(order.told())
-                .isEqualTo("PostgreSQL 17 serves, 18 is being made; pg2-18 copies pg2");
-        assertThat(order.in(State.FOLLOWING, null).told()).endsWith("switchover has it serve");
-        assertThat(order.in(State.ASKED, null).told()).isEqualTo("PostgreSQL 18 is to serve now");
+                .isEqualTo(
+                        "PostgreSQL 17 is active, and the servers for 18 are being created; pg2-18 copies pg2");
+        assertThat(order.in(State.FOLLOWING, null).told())
+                .endsWith("switchover to activate the new version");
+        assertThat(order.in(State.ASKED, null).told())
+                .isEqualTo("a switch to PostgreSQL 18 has been requested");
         assertThat(moved.told())
-                .isEqualTo("PostgreSQL 18 serves, 17 is to follow it; moved by ann");
-        assertThat(moved.in(State.FOLLOWING, null).told()).contains("switchback goes back");
+                .isEqualTo(
+                        "PostgreSQL 18 is active, and 17 is being set up to replicate from it; moved by ann");
+        assertThat(moved.in(State.FOLLOWING, null).told())
+                .contains("switchback to return to the old version");
         assertThat(moved.in(State.LOST, "finish").told())
-                .isEqualTo("PostgreSQL 18 serves alone; finish");
+                .isEqualTo(
+                        "PostgreSQL 18 is active, and the other version can no longer take over; finish");
         assertThat(moved.in(State.OVER, null).told())
-                .isEqualTo("PostgreSQL 18 serves; the upgrade is over");
+                .isEqualTo("PostgreSQL 18 is active; the upgrade has ended");
     }
 
     @Test
@@ -62,6 +68,7 @@ class MajorUpgradeTest {
         // Then
         assertThat(order.orderer()).isEqualTo("ann");
         assertThat(wanted.state()).isEqualTo(State.ASKED);
-        assertThat(wanted.wish()).isEqualTo("asked for by bob, who agreed to: index a, index b");
+        assertThat(wanted.wish())
+                .isEqualTo("requested by bob, who accepted these differences: index a, index b");
     }
 }

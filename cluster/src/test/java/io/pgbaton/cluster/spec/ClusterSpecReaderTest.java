@@ -138,8 +138,8 @@ class ClusterSpecReaderTest {
                         """
                         cluster.yaml:8: spec.nodes[1].name: pg1 is used twice (also line 7); give each node its own name
                         cluster.yaml:9: spec.nodes[2].prioritty: unknown key; did you mean priority?
-                        cluster.yaml:9: spec.nodes[2].host: 127.0.0.11:5432 is used twice (also line 7); a server can be one node only: correct the host or the port
-                        cluster.yaml:14: spec.failover.silence: "soon" is not a duration; write a whole number with its unit, for example 100ms, 3s, 15m, 2h\
+                        cluster.yaml:9: spec.nodes[2].host: 127.0.0.11:5432 is used twice (also line 7); each node must be a different server, so correct the host or the port
+                        cluster.yaml:14: spec.failover.silence: "soon" is not a duration; use an integer with a unit, for example 100ms, 3s, 15m, 2h\
                         """);
     }
 
@@ -148,27 +148,27 @@ class ClusterSpecReaderTest {
             delimiter = '|',
             value = {
                 "engine: streaming | engine: patroni | spec.nodes: does not apply to engine: patroni",
-                "engine: streaming | engine: steaming | write streaming or patroni; did you mean streaming?",
+                "engine: streaming | engine: steaming | use streaming or patroni; did you mean streaming?",
                 "engine: streaming | engin: streaming | spec.engin: unknown key; did you mean engine?",
                 "engine: streaming | engin: streaming | spec.engine: is missing",
-                "name: orders | name: Orders | metadata.name: \"Orders\" does not fit",
-                "name: orders | name: 7 | metadata.name: 7 is read as a int; put it in quotes",
+                "name: orders | name: Orders | metadata.name: \"Orders\" is not valid",
+                "name: orders | name: 7 | metadata.name: 7 has the YAML type int; put it in quotes",
                 "kind: Cluster | kind: Klaster | kind: \"Klaster\" is not known to this version",
                 "kind: Cluster | kind: Cluster, | kind: \"Cluster,\" is not known",
                 "name: pg2 | name: pg-1, port: 0 | spec.nodes[1].port: 0 is out of range",
-                "name: pg2 | name: pg-1, port: x | spec.nodes[1].port: \"x\" is not a whole number",
+                "name: pg2 | name: pg-1, port: x | spec.nodes[1].port: \"x\" is not an integer",
                 "name: pg2 | name: PG1 | PG1 and pg1 would share the replication slot pg1",
                 "name: pg2 | name: pgbaton_none | pgbaton_none is reserved",
                 "name: pg2 | name: abcdefghijklmnopqrstuvwxyzabcdefghijklmnopqr | 44 characters are too long",
-                "name: pg2 | name: pg2, name: pg4 | spec.nodes[1].name: is written twice (also line 8)",
+                "name: pg2 | name: pg2, name: pg4 | spec.nodes[1].name: is set twice (also line 8)",
                 "name: pg2 | name: pg2, promotable: yes | \"yes\" is neither true nor false",
-                "host: 127.0.0.12 | host: 'fe80::1' | is no single server's address",
-                "host: 127.0.0.12 | host: '::' | is no single server's address",
+                "host: 127.0.0.12 | host: 'fe80::1' | is a wildcard, multicast, link-local or reserved address",
+                "host: 127.0.0.12 | host: '::' | is a wildcard, multicast, link-local or reserved address",
                 "host: 127.0.0.12 | host: 'fd00::1::2' | is not an IPv6 address",
-                "host: 127.0.0.12 | host: '127.0.0.12:5432' | the port has a key of its own",
-                "host: 127.0.0.12 | host: '[fd00::1]:5432' | the port has a key of its own",
-                "host: 127.0.0.12 | host: [] | spec.nodes[1].host: a list stands where one value is expected",
-                "host: 127.0.0.12 | host: | spec.nodes[1].host: nothing stands where one value is expected",
+                "host: 127.0.0.12 | host: '127.0.0.12:5432' | set the port with the separate key port",
+                "host: 127.0.0.12 | host: '[fd00::1]:5432' | set the port with the separate key port",
+                "host: 127.0.0.12 | host: [] | spec.nodes[1].host: a list was found where a single value is expected",
+                "host: 127.0.0.12 | host: | spec.nodes[1].host: nothing was found where a single value is expected",
                 "passwordFile: /run/secrets/control | passwordFile: control | is not an absolute path",
                 "user: pgbaton_repl, | '' | spec.credentials.replication.user: is missing",
             })
@@ -186,42 +186,40 @@ class ClusterSpecReaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "durability: { synchronousStandbys: 3 } | beside the primary only 2 promotable nodes",
-                "durability: { synchronousStandbys: 0 } | accept the loss with whenShort: degrade",
+                "durability: { synchronousStandbys: 3 } | besides the primary only 2 promotable nodes",
+                "durability: { synchronousStandbys: 0 } | accept the data loss with whenShort: degrade",
                 "failover: { vantages: [] } | spec.failover.vantages: is empty; list at least one",
-                "failover: { vantages: [a, b] } | 2 vantages need a majority of 2, no better than 1",
+                "failover: { vantages: [a, b] } | 2 vantages need a majority of 2 and are no more fault-tolerant than 1",
                 "failover: { vantages: [a, b, a] } | a is used twice (also line 14)",
-                "failover: { vantages: a } | a single value stands where a list is expected",
-                "failover: { vantages: null } | nothing stands where a list is expected",
+                "failover: { vantages: a } | a single value was found where a list is expected",
+                "failover: { vantages: null } | nothing was found where a list is expected",
                 "failover: { refusedGap: 2s, silence: 1s } | is not shorter than silence (1s)",
-                "failover: { silence: 10ms } | out of range; write a duration from 1s to 10m",
+                "failover: { silence: 10ms } | out of range; use a duration from 1s to 10m",
                 "failover: { maxLagBytes: 1Mb } | is not a size",
-                "fence: { command: [off, '{hots}'] } | {hots} is replaced by nothing",
+                "fence: { command: [off, '{hots}'] } | {hots} is not a known placeholder",
                 "fence: { timeout: 1s } | spec.fence.command: is missing",
                 "backup: { engine: wal-g, stanza: orders } | spec.backup.stanza: unknown key",
-                "backup: { engine: wal-g, incremental: 0 */6 * * * } | spec.backup.incremental: WAL-G takes"
-                        + " full backups only here; remove the key",
-                "backup: { engine: wal-g, from: standby } | spec.backup.from: WAL-G copies the primary only",
-                "backup: { incremental: hourly } | \"hourly\" is no schedule",
-                "backup: { from: pg2 } | \"pg2\" is unknown; write primary or standby",
-                "backup: { engine: barman } | \"barman\" is unknown; write pgbackrest or wal-g",
+                "backup: { engine: wal-g, incremental: 0 */6 * * * } | spec.backup.incremental: pgbaton takes only full backups with WAL-G; remove the key",
+                "backup: { engine: wal-g, from: standby } | spec.backup.from: pgbaton backs up only the primary with WAL-G",
+                "backup: { incremental: hourly } | \"hourly\" is not a valid cron schedule",
+                "backup: { from: pg2 } | \"pg2\" is unknown; use primary or standby",
+                "backup: { engine: barman } | \"barman\" is unknown; use pgbackrest or wal-g",
                 "backup: { engine: pgbackrest } | spec.backup.repository: is missing",
                 "backup: { repository: backups } | \"backups\" is not an absolute path",
-                "backup: { schedule: nightly } | \"nightly\" is no schedule; write minute, hour",
-                "backup: { drills: 0 4 * * } | \"0 4 * *\" is no schedule",
-                "backup: { timeZone: Berlin } | \"Berlin\" is no time zone; write one such as",
-                "backup: { keep: 0 } | 0 is out of range; write a number from 1 to 9999",
+                "backup: { schedule: nightly } | \"nightly\" is not a valid cron schedule; specify minute, hour",
+                "backup: { drills: 0 4 * * } | \"0 4 * *\" is not a valid cron schedule",
+                "backup: { timeZone: Berlin } | \"Berlin\" is not a valid time zone; use a name such as",
+                "backup: { keep: 0 } | 0 is out of range; use a number from 1 to 9999",
                 "backup: { retain: 3 } | spec.backup.retain: unknown key",
-                "pools: [ { name: lb, type: haproxy } ] | haproxy is not in this version of pgbaton",
+                "pools: [ { name: lb, type: haproxy } ] | haproxy is not supported by this version of pgbaton",
                 "pools: [ { name: lb, type: pgbouncer } ] | spec.pools[0].fragment: is missing",
                 "pools: [ { name: lb, type: pgbouncer } ] | spec.pools[0].credentials: is missing",
-                "pools: [ { databases: [or$ders] } ] | \"or$ders\" does not fit; write a database's"
-                        + " name of letters, digits, _, - and .; PgBouncer's file takes no other",
-                "pools: [ { admin: 127.0.0.11:5432 } ] | is a node's PostgreSQL",
-                "pools: [ { admin: 127.0.0.11:99999 } ] | has no port from 1 to 65535",
-                "engine: streaming | spec.engine: is written twice (also line 5)",
+                "pools: [ { databases: [or$ders] } ] | \"or$ders\" is not valid; use a database name of letters, digits, _, - and .; PgBouncer's configuration file allows no other",
+                "pools: [ { admin: 127.0.0.11:5432 } ] | is the address of a PostgreSQL node",
+                "pools: [ { admin: 127.0.0.11:99999 } ] | is not a valid address: the port must be from 1 to 65535",
+                "engine: streaming | spec.engine: is set twice (also line 5)",
                 "? [a] | a list cannot be a key",
-                "rejoin: automatic | a single value stands where keys with values are expected",
+                "rejoin: automatic | a single value was found where a mapping of keys to values is expected",
             })
     void shouldRefuseInTheSpec(String line, String reason) {
         // Given
@@ -238,9 +236,9 @@ class ClusterSpecReaderTest {
             delimiter = '|',
             value = {
                 "'' | cluster.yaml:1: is empty",
-                "'a: b: c' | cluster.yaml:1: is not YAML: mapping values are not allowed here",
-                "'[1, 2' | is not YAML",
-                "'- a' | a list stands where keys with values are expected",
+                "'a: b: c' | cluster.yaml:1: is not valid YAML: mapping values are not allowed here",
+                "'[1, 2' | is not valid YAML",
+                "'- a' | a list was found where a mapping of keys to values is expected",
                 "'a: &x [*x]' | a: unknown key",
             })
     void shouldRefuseWhatIsNoClusterFile(String yaml, String reason) {

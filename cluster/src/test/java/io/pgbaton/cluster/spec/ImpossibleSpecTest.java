@@ -24,12 +24,11 @@ class ImpossibleSpecTest {
                 "host: 127.0.0.12 | host: 127.0.0.300 | \"127.0.0.300\" is not an IPv4 address",
                 "host: 127.0.0.12 | host: 127.0.0.012 | without leading zeros",
                 "host: 127.0.0.12 | host: 127.0.0.1.2 | is not an IPv4 address",
-                "host: 127.0.0.12 | host: 0.0.0.0 | 0.0.0.0 is no single server's address",
-                "host: 127.0.0.12 | host: 255.255.255.255 | is no single server's address",
+                "host: 127.0.0.12 | host: 0.0.0.0 | 0.0.0.0 is a wildcard, multicast, link-local or reserved address",
+                "host: 127.0.0.12 | host: 255.255.255.255 | is a wildcard, multicast, link-local or reserved address",
                 "host: 127.0.0.12 | host: pg2..example | has two dots in a row",
-                "host: 127.0.0.12 | host: 10.0.0.2 | pg1, pg3 listen on a loopback address and the"
-                        + " others do not",
-                "name: pg2 | name: WalReceiver | what a program of PostgreSQL's calls itself",
+                "host: 127.0.0.12 | host: 10.0.0.2 | pg1, pg3 listen on a loopback address and the other nodes do not",
+                "name: pg2 | name: WalReceiver | is the application_name of a PostgreSQL program",
                 "name: pg2 | name: pg_receivewal | could then acknowledge commits in the node's place",
                 "user: pgbaton_monitor | user: pgbaton | spec.credentials.monitor.user: pgbaton is used"
                         + " twice (also line 11)",
@@ -37,10 +36,10 @@ class ImpossibleSpecTest {
                 "user: pgbaton_repl | user: pg_repl | pg_repl is reserved by PostgreSQL",
                 "user: pgbaton_repl | user: Public | Public is reserved by PostgreSQL",
                 "user: pgbaton_repl | user: äöüäöüäöüäöüäöüäöüäöüäöüäöüäöüäö | has more than 63 bytes",
-                "passwordFile: /run/secrets/control | passwordFile: / | \"/\" is no file's path",
-                "passwordFile: /run/secrets/control | passwordFile: /run/secrets/ | is no file's path",
+                "passwordFile: /run/secrets/control | passwordFile: / | \"/\" is not a valid file path",
+                "passwordFile: /run/secrets/control | passwordFile: /run/secrets/ | is not a valid file path",
                 "passwordFile: /run/secrets/control | passwordFile: \"/run/\\nsecret\" | \"/run/?secret\""
-                        + " is no file's path",
+                        + " is not a valid file path",
             })
     void shouldRefuse(String written, String changed, String reason) {
         assertRefused(MinimalFile.TEXT.replace(written, changed), reason);
@@ -52,20 +51,20 @@ class ImpossibleSpecTest {
             value = {
                 "failover: { silence: -3s } | \"-3s\" is not a duration",
                 "failover: { blockAfter: 015m } | \"015m\" is not a duration",
-                "failover: { vantages: [a-, b, c] } | spec.failover.vantages[0]: \"a-\" does not fit",
+                "failover: { vantages: [a-, b, c] } | spec.failover.vantages[0]: \"a-\" is not valid",
                 "failover: { maxLagBytes: 010 } | \"010\" is not a size",
                 "failover: { maxLagBytes: -1 } | \"-1\" is not a size",
                 "durability: { synchronousStandbys: -1 } | -1 is out of range",
-                "durability: { shrinkAfter: 0s } | 0s is out of range; write a duration from 1s to 1d",
-                "durability: { synchronousStandbys: 3, whenShort: degrade } | no commit could ever return",
-                "fence: { command: [power-off] } | spec.fence.command: is the same for every node",
-                "restart: { command: [ssh, pg1, reboot] } | is the same for every node",
-                "restart: { command: [ssh, '{ host }'] } | { host } is replaced by nothing",
-                "restart: { command: [ssh, '{host_name}'] } | {host_name} is replaced by nothing",
-                "restart: { command: [bin/restart, '{host}'] } | bin/restart depends on the folder",
-                "restart: { command: [' ', '{host}'] } | begins with a blank",
-                "backup: { schedule: 0 0 31 2 * } | \"0 0 31 2 *\" is no schedule",
-                "restart: { command: [''] } | write a program or an argument that is not empty",
+                "durability: { shrinkAfter: 0s } | 0s is out of range; use a duration from 1s to 1d",
+                "durability: { synchronousStandbys: 3, whenShort: degrade } | every commit would block",
+                "fence: { command: [power-off] } | spec.fence.command: has no placeholder",
+                "restart: { command: [ssh, pg1, reboot] } | has no placeholder",
+                "restart: { command: [ssh, '{ host }'] } | { host } is not a known placeholder",
+                "restart: { command: [ssh, '{host_name}'] } | {host_name} is not a known placeholder",
+                "restart: { command: [bin/restart, '{host}'] } | bin/restart is a relative path",
+                "restart: { command: [' ', '{host}'] } | has a blank program name",
+                "backup: { schedule: 0 0 31 2 * } | \"0 0 31 2 *\" is not a valid cron schedule",
+                "restart: { command: [''] } | use a non-empty program name or argument",
             })
     void shouldRefuseInTheSpec(String line, String reason) {
         assertRefused(MinimalFile.with(line), reason);
@@ -76,7 +75,7 @@ class ImpossibleSpecTest {
         assertRefused(
                 MinimalFile.with("backup: { engine: pgbackrest, repository: /etc/pgbackrest.conf }")
                         .replace("engine: streaming", "engine: patroni"),
-                "spec.backup: does not apply to engine: patroni; only epochs that pgbaton has sealed");
+                "spec.backup: does not apply to engine: patroni; pgbaton archives WAL only for clusters");
     }
 
     @Test
@@ -105,8 +104,8 @@ class ImpossibleSpecTest {
     @CsvSource({
         "/run/secrets/pool, /run/secrets/pool is a password file",
         "/run/x/../secrets/control, /run/secrets/control is a password file",
-        "/etc/pgbouncer/pgbouncer.ini, by %include /etc/pgbouncer/pgbaton/databases.ini",
-        "/, is no file's path"
+        "/etc/pgbouncer/pgbouncer.ini, with %include /etc/pgbouncer/pgbaton/databases.ini",
+        "/, is not a valid file path"
     })
     void shouldRefuseAFragmentThatWouldOverwriteAnotherFile(String fragment, String reason) {
         assertRefused(
@@ -117,7 +116,8 @@ class ImpossibleSpecTest {
     @Test
     void shouldRefuseAFragmentOfTwoPoolsWithOtherDatabases() {
         assertRefused(
-                pools("orders", "users"), "spec.pools[1].fragment: /etc/p.ini is the fragment");
+                pools("orders", "users"),
+                "spec.pools[1].fragment: /etc/p.ini is also the fragment");
     }
 
     /**
@@ -138,7 +138,7 @@ class ImpossibleSpecTest {
                 MinimalFile.with("failover: { region: same }")
                         .replace("host: 127.0.0.12", "host: 127.0.0.12, region: eu-north")
                         .replace("host: 127.0.0.13", "host: 127.0.0.13, region: eu-south"),
-                "spec.failover.region: same lets automation choose from the old primary's region only");
+                "spec.failover.region: same restricts automatic failover to the old primary's region");
     }
 
     @Test

@@ -25,16 +25,18 @@ class OversizedInputTest {
                         "[".repeat(200_000) + "]".repeat(200_000),
                         "Depth exceeded"),
                 argumentSet(
-                        "nested mappings", GOOD + "---\n" + "{a: ".repeat(100_000), "is not YAML"),
+                        "nested mappings",
+                        GOOD + "---\n" + "{a: ".repeat(100_000),
+                        "is not valid YAML"),
                 argumentSet("many documents", "---\na: 1\n".repeat(50_000), "too many documents"),
                 argumentSet(
                         "a host of colons",
                         GOOD.replace("10.0.0.1", '"' + ":".repeat(400_000) + "x\""),
-                        "does not fit"),
+                        "is not valid"),
                 argumentSet(
                         "a long tag",
                         GOOD.replace("10.0.0.1", "!" + "a".repeat(400_000) + " b"),
-                        "is read as a"),
+                        "has the YAML type"),
                 argumentSet(
                         "aliases of a long value",
                         GOOD

@@ -53,7 +53,7 @@ class PasswordFileTest {
         assertThatThrownBy(() -> PasswordFile.read(file))
                 .isInstanceOf(UnusablePasswordFile.class)
                 .hasMessage(
-                        file + ": is open to group or world (rw-rw----); run: chmod 0600 " + file);
+                        file + ": has group or world access (rw-rw----); run: chmod 0600 " + file);
     }
 
     @Test
@@ -64,7 +64,7 @@ class PasswordFileTest {
         // When / Then
         assertThatThrownBy(() -> PasswordFile.read(file))
                 .hasMessage(
-                        file + ": is open to group or world (rw----r--); run: chmod 0600 " + file)
+                        file + ": has group or world access (rw----r--); run: chmod 0600 " + file)
                 .hasMessageNotContaining("secret");
     }
 
@@ -92,7 +92,8 @@ class PasswordFileTest {
         // When / Then
         assertThatThrownBy(() -> PasswordFile.read(file))
                 .isInstanceOf(UnusablePasswordFile.class)
-                .hasMessage(file + ": does not exist; put the password there, mode 0600");
+                .hasMessage(
+                        file + ": does not exist; put the password in this file, with mode 0600");
     }
 
     @ParameterizedTest
@@ -103,7 +104,7 @@ class PasswordFileTest {
 
         // When, Then
         assertThatThrownBy(() -> PasswordFile.read(file))
-                .hasMessageContaining("is a .pgpass")
+                .hasMessageContaining("is in .pgpass format")
                 .hasMessageNotContaining("secret");
     }
 

@@ -65,8 +65,8 @@ class PatroniSpecTest {
                 .isInstanceOf(InvalidSpec.class)
                 .hasMessage(
                         """
-                        cluster.yaml:7: spec.nodes: does not apply to engine: patroni; pgbaton reads the members from Patroni's own keys; remove the list
-                        cluster.yaml:8: spec.durability: does not apply to engine: patroni; set synchronous_mode by patronictl edit-config instead\
+                        cluster.yaml:7: spec.nodes: does not apply to engine: patroni; pgbaton reads the members from Patroni's etcd keys; remove the list
+                        cluster.yaml:8: spec.durability: does not apply to engine: patroni; set synchronous_mode with patronictl edit-config instead\
                         """);
     }
 

@@ -47,13 +47,13 @@ class PgpoolSpecTest {
             delimiter = '|',
             value = {
                 "via: pgpool | via: pgpol | spec.pools[0].via: there is no pool pgpol; did you mean pgpool?",
-                "via: pgpool | via: lb | there is no pool lb; declare it, too",
-                "via: pgpool | via: rw | spec.pools[0].via: rw is no pgpool",
-                "type: pgpool | type: pgpool, via: rw | pgpool leads to the nodes; remove it",
-                "type: pgpool | type: pgpool, fragment: /etc/p.ini | belongs to pgbouncer pools",
+                "via: pgpool | via: lb | there is no pool lb; declare that pool too",
+                "via: pgpool | via: rw | spec.pools[0].via: rw is not a pgpool pool",
+                "type: pgpool | type: pgpool, via: rw | pgpool routes directly to the nodes; remove the key",
+                "type: pgpool | type: pgpool, fragment: /etc/p.ini | applies only to pgbouncer pools",
                 "type: pgbouncer | type: pgbouncer, port: 6432 | spec.pools[0].port: unknown key",
-                "22:9898 | 22:9999 | 10.0.1.22:9999 is where its clients connect; write the port of PCP",
-                "10.0.1.22:9898 | 127.0.0.11:9898, port: 5432 | 127.0.0.11:5432 is a node's PostgreSQL",
+                "22:9898 | 22:9999 | 10.0.1.22:9999 is pgpool's address for clients; use its PCP port",
+                "10.0.1.22:9898 | 127.0.0.11:9898, port: 5432 | 127.0.0.11:5432 is the address of a PostgreSQL node",
             })
     void shouldRefuse(String written, String changed, String reason) {
         // Given

@@ -132,7 +132,7 @@ class PlainTextTest {
     @Test
     void shouldTakeNothingForNoListOfOne() {
         assertThatThrownBy(() -> read(PLAIN.replace("silence: 10m", "vantages: null")))
-                .hasMessageContaining("nothing stands where a list is expected");
+                .hasMessageContaining("nothing was found where a list is expected");
     }
 
     /** A user who names a database dump by mistake must get an error immediately. */

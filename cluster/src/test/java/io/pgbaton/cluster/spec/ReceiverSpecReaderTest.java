@@ -46,15 +46,15 @@ class ReceiverSpecReaderTest {
             delimiter = '|',
             value = {
                 "kind: Receiver | kind: Reciever | on-call.yaml:2: kind: \"Reciever\" is not known to this version of"
-                        + " pgbaton; write Cluster or Receiver; did you mean Receiver?",
-                "name: on-call | name: On Call | on-call.yaml:3: metadata.name: \"On Call\" does not fit",
+                        + " pgbaton; use Cluster or Receiver; did you mean Receiver?",
+                "name: on-call | name: On Call | on-call.yaml:3: metadata.name: \"On Call\" is not valid",
                 "format: cloudevents | format: teams | on-call.yaml:5: spec.format: \"teams\" is unknown",
-                "format: cloudevents | format: slack | on-call.yaml:7: spec.secretFile: Slack checks no signature",
-                "format: cloudevents | format: alertmanager | on-call.yaml:7: spec.secretFile: Alertmanager checks",
+                "format: cloudevents | format: slack | on-call.yaml:7: spec.secretFile: Slack does not verify signatures",
+                "format: cloudevents | format: alertmanager | on-call.yaml:7: spec.secretFile: Alertmanager does not verify",
                 "secretFile: | # secretFile: | on-call.yaml:5: spec.secretFile: is missing; it has no default",
                 "urlFile: /etc | urlFile: https://example.com | on-call.yaml:6: spec.urlFile: \"https://example.com",
                 "urlFile: | urlfile: | on-call.yaml:6: spec.urlfile: unknown key; did you mean urlFile?",
-                "[orders] | [] | on-call.yaml:8: spec.clusters: names none; leave it out to hear of all",
+                "[orders] | [] | on-call.yaml:8: spec.clusters: is empty; remove the key to receive the alerts of all clusters",
                 "clusters: | cluster: | on-call.yaml:8: spec.cluster: unknown key; did you mean clusters?",
             })
     void shouldSayWhatIsWrongAndWhere(String right, String wrong, String said) {

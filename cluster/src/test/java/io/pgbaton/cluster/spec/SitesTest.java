@@ -67,12 +67,12 @@ class SitesTest {
             delimiter = '|',
             value = {
                 "5, site: b | 5 | spec.nodes[4].site: is missing",
-                "5, site: b | 5, site: c | c is no site of spec.sites; write a or b",
-                "5, site: b | 5, site: b, promotable: false | site b needs 2 promotable nodes to serve by itself, and has 1",
-                "second: b | second: a | a is the first site's name",
+                "5, site: b | 5, site: c | c is not declared in spec.sites; use a or b",
+                "5, site: b | 5, site: b, promotable: false | site b needs 2 promotable nodes to run as the active site, but has 1",
+                "second: b | second: a | a is already the name of the first site",
                 "second: b | second: b, maxlag: 2m | did you mean maxLag?",
-                "sites: { first: a, second: b } | rejoin: { reclone: ask } | needs spec.sites",
-                "engine: streaming | engine: patroni | two sites are led over plain streaming replication only"
+                "sites: { first: a, second: b } | rejoin: { reclone: ask } | requires spec.sites",
+                "engine: streaming | engine: patroni | two sites are supported only with engine: streaming"
             },
             quoteCharacter = '`')
     void shouldRefuseSitesThatCannotWork(String good, String bad, String told) {

@@ -83,7 +83,7 @@ class DeclaredFileTest {
         // When, Then
         assertThatThrownBy(() -> DeclaredFile.of(store, "orders").read())
                 .isInstanceOf(UnknownEngine.class)
-                .hasMessageContaining("orders has the engine quantum");
+                .hasMessageContaining("orders uses the engine quantum");
     }
 
     private void apply(String yaml) {

@@ -26,6 +26,6 @@ class ServerPairTest {
         assertThat(read).isEqualTo(ServerPair.read(certificate, key)).hasToString("CN=own");
         assertThatExceptionOfType(UnusablePem.class)
                 .isThrownBy(() -> ServerPair.read(certificate, other))
-                .withMessage(other + " is not the key of the certificate in " + certificate);
+                .withMessage(other + " does not match the certificate in " + certificate);
     }
 }

@@ -35,7 +35,7 @@ class TlsFilesTest {
 
         assertThatExceptionOfType(UnusablePem.class)
                 .isThrownBy(() -> new TlsFiles(other, null, null).trust())
-                .withMessageContaining(other + " holds no certificate");
+                .withMessageContaining(other + " contains no certificate");
     }
 
     /**
