@@ -32,7 +32,7 @@ class OversizedInputTest {
                 argumentSet(
                         "a host of colons",
                         GOOD.replace("10.0.0.1", '"' + ":".repeat(400_000) + "x\""),
-                        "is not valid"),
+                        "is not valid; use"),
                 argumentSet(
                         "a long tag",
                         GOOD.replace("10.0.0.1", "!" + "a".repeat(400_000) + " b"),
