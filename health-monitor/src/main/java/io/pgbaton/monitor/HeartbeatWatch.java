@@ -91,7 +91,7 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
         String known = before == null ? HeartbeatResult.COMMITTED.label() : before.last().label();
         if (!result.label().equals(known)) {
             LOG.infof(
-                    "heartbeat changed cluster=%s node=%s epoch=%s result=%s detail=%s",
+                    "heartbeat result changed cluster=%s node=%s epoch=%s result=%s detail=%s",
                     cluster,
                     node,
                     to.epoch(),

@@ -97,7 +97,7 @@ final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
         run = after;
         if (after.run().count() == 1 && (before != null || detail != null)) {
             LOG.infof(
-                    "new logins changed cluster=%s node=%s outcome=%s detail=%s",
+                    "test login outcome changed cluster=%s node=%s outcome=%s detail=%s",
                     cluster, address.node(), outcome, detail == null ? "-" : detail);
         }
     }

@@ -22,7 +22,7 @@ final class Measures {
      */
     void probed(NodeObserved seen) {
         Timer.builder("pgbaton.probe")
-                .description("Probes of nodes")
+                .description("Duration of node probes")
                 .tags(node(seen.cluster(), seen.node()).and("outcome", seen.outcome().name()))
                 .register(registry)
                 .record(Duration.ofNanos((long) (seen.latencyMillis() * 1_000_000)));
@@ -46,7 +46,8 @@ final class Measures {
      */
     void heartbeat(String cluster, String node, String result, long nanos) {
         Timer.builder("pgbaton.heartbeat.commit")
-                .description("Heartbeat commits, waiting for their standby included")
+                .description(
+                        "Duration of heartbeat commits, including the wait for synchronous standbys")
                 .tags(node(cluster, node).and("result", result))
                 .register(registry)
                 .record(Duration.ofNanos(nanos));

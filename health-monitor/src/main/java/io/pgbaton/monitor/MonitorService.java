@@ -92,7 +92,7 @@ class MonitorService {
             try {
                 parts.pop().close();
             } catch (Exception e) {
-                LOG.warnf("not closed in good order reason=%s", e.getMessage());
+                LOG.warnf("error during shutdown reason=%s", e.getMessage());
             }
         }
     }
@@ -138,10 +138,10 @@ class MonitorService {
                 .description("Events that were dropped because too many were queued")
                 .register(registry);
         Gauge.builder("pgbaton.etcd.quorum", this, self -> self.storeHealth().quorum() ? 1 : 0)
-                .description("Whether a quorum of etcd answers")
+                .description("Whether etcd is reachable and has a quorum")
                 .register(registry);
         Gauge.builder("pgbaton.etcd.reachable", this, self -> self.storeHealth().reachable().size())
-                .description("How many members of etcd answer")
+                .description("Number of reachable etcd members")
                 .register(registry);
     }
 

@@ -135,7 +135,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         inflow = null;
         if (context.observations().notAsked(cluster, name(), trouble)) {
             LOG.errorf(
-                    "node cannot be probed, this vantage is no witness of it cluster=%s node=%s"
+                    "cannot probe the node, so this vantage cannot confirm its failure cluster=%s node=%s"
                             + " detail=%s",
                     cluster, name(), trouble);
         }
@@ -216,7 +216,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private void logChange(@Nullable OutcomeRun before, OutcomeRun after, ProbeResult result) {
         if (before == null || before.outcome() != after.outcome()) {
             LOG.infof(
-                    "node outcome changed cluster=%s node=%s outcome=%s before=%s detail=%s",
+                    "probe outcome changed cluster=%s node=%s outcome=%s before=%s detail=%s",
                     cluster,
                     name(),
                     after.outcome(),

@@ -69,7 +69,7 @@ final class PeriodicTask implements AutoCloseable {
         try {
             return step.run();
         } catch (RuntimeException e) {
-            LOG.errorf(e, "step failed thread=%s", thread.getName());
+            LOG.errorf(e, "periodic task failed thread=%s", thread.getName());
             return clock.nanos() + AFTER_FAILURE;
         }
     }

@@ -107,7 +107,7 @@ final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
         OutcomeRun run = after.run();
         if (run != null && run.count() == 1 && (before.worked() || after.detail() != null)) {
             LOG.infof(
-                    "new logins changed pool=%s outcome=%s detail=%s",
+                    "test login outcome changed pool=%s outcome=%s detail=%s",
                     pool, run.outcome(), after.detail() == null ? "-" : after.detail());
         }
     }

@@ -39,9 +39,9 @@ final class Startup {
                         .orElseThrow(
                                 () ->
                                         new IllegalArgumentException(
-                                                "pgbaton.vantage is not set. Name the place that"
-                                                        + " this monitor looks from, one of the"
-                                                        + " clusters' failover.vantages: set"
+                                                "pgbaton.vantage is not set. It names the location from"
+                                                        + " which this monitor probes, and must be one of the"
+                                                        + " clusters' failover.vantages. For example, set"
                                                         + " PGBATON_VANTAGE=a, or pass"
                                                         + " -Dpgbaton.vantage=a"));
         named("pgbaton.vantage", vantage);
@@ -61,7 +61,7 @@ final class Startup {
         }
         if (given.compareTo(LONGEST_INTERVAL) > 0) {
             LOG.warnf(
-                    "pgbaton.probe.interval is too long to keep evidence fresh, using a shorter one"
+                    "pgbaton.probe.interval is so long that probe results would expire, using a shorter one"
                             + " configured=%dms used=%dms",
                     given.toMillis(), LONGEST_INTERVAL.toMillis());
             return LONGEST_INTERVAL;
@@ -108,8 +108,8 @@ final class Startup {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(
-                    "this machine's name does not resolve: set pgbaton.advertised-address to the"
-                            + " host:port that others reach this monitor at",
+                    "this machine's host name cannot be resolved; set pgbaton.advertised-address to the"
+                            + " host:port at which other services reach this monitor",
                     e);
         }
     }

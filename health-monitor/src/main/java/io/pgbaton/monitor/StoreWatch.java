@@ -44,7 +44,7 @@ final class StoreWatch implements PeriodicTask.Step {
         if (health.quorum() != quorum) {
             quorum = health.quorum();
             LOG.infof(
-                    "store changed quorum=%s reachable=%s unreachable=%s",
+                    "etcd quorum status changed quorum=%s reachable=%s unreachable=%s",
                     quorum, health.reachable(), health.unreachable());
         }
         return clock.nanos() + WatchSettings.SLOW.toNanos();

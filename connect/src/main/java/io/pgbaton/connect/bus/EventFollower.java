@@ -90,10 +90,12 @@ public final class EventFollower implements AutoCloseable {
             } catch (KafkaException e) {
                 if (!told && !closed) {
                     told = true;
-                    LOG.warnf("events cannot be read, trying on reason=%s", KafkaFailures.of(e));
+                    LOG.warnf(
+                            "cannot read events from Kafka, retrying reason=%s",
+                            KafkaFailures.of(e));
                 }
             } catch (RuntimeException e) {
-                LOG.error("follower failed, beginning anew", e);
+                LOG.error("Kafka consumer failed, restarting it", e);
             }
             try {
                 Thread.sleep(RETRY);
@@ -129,7 +131,7 @@ public final class EventFollower implements AutoCloseable {
             boolean nowSilent = sinceContact().compareTo(Duration.ofSeconds(3)) > 0;
             if (nowSilent != silent) {
                 silent = nowSilent;
-                LOG.warn(silent ? "Kafka is silent" : "Kafka answers again");
+                LOG.warn(silent ? "Kafka is not responding" : "Kafka is responding again");
             }
             if (sinceContact().compareTo(RENEW_AFTER) > 0) {
                 return;
@@ -143,12 +145,12 @@ public final class EventFollower implements AutoCloseable {
             EventRecord.decode(record).ifPresent(onEvent);
         } catch (MalformedEvent e) {
             LOG.warnf(
-                    "record is no event, passed over topic=%s partition=%d offset=%d reason=%s",
+                    "skipping a Kafka record that is not a valid event topic=%s partition=%d offset=%d reason=%s",
                     record.topic(), record.partition(), record.offset(), e.getMessage());
         } catch (RuntimeException e) {
             LOG.errorf(
                     e,
-                    "event's consumer failed topic=%s partition=%d offset=%d",
+                    "event handler failed topic=%s partition=%d offset=%d",
                     record.topic(),
                     record.partition(),
                     record.offset());

@@ -144,7 +144,7 @@ public final class EventPublisher implements AutoCloseable {
                 }
             }
         } catch (InterruptedException e) {
-            LOG.debug("publisher interrupted");
+            LOG.debug("event publisher interrupted");
         }
     }
 
@@ -210,7 +210,9 @@ public final class EventPublisher implements AutoCloseable {
             try {
                 producer.partitionsFor(topic.kafkaName());
             } catch (KafkaException e) {
-                LOG.debugf("no metadata yet topic=%s reason=%s", topic.kafkaName(), e.getMessage());
+                LOG.debugf(
+                        "Kafka topic metadata is not available yet topic=%s reason=%s",
+                        topic.kafkaName(), e.getMessage());
                 return;
             }
         }
@@ -224,19 +226,21 @@ public final class EventPublisher implements AutoCloseable {
             unauthorized.remove(entry.topic());
             if (failing) {
                 failing = false;
-                LOG.infof("Kafka takes events again queued=%d dropped=%d", queued(), dropped());
+                LOG.infof(
+                        "publishing events to Kafka works again queued=%d dropped=%d",
+                        queued(), dropped());
             }
         } else if (e instanceof AuthorizationException) {
             outbox.drop();
             if (unauthorized.add(entry.topic())) {
                 LOG.errorf(
-                        "not authorized to write to a topic, so its events are dropped; grant the ACLs of docs/kafka.md topic=%s",
+                        "not authorized to write to a Kafka topic, so its events are dropped; grant the ACLs listed in docs/kafka.md topic=%s",
                         entry.topic().kafkaName());
             }
         } else if (hopeless(e)) {
             outbox.drop();
             LOG.errorf(
-                    "event refused type=%s reason=%s",
+                    "dropping an event that cannot be sent to Kafka type=%s reason=%s",
                     EventType.of(entry.envelope().data()).type(), e);
         } else {
             broken = broken || !(e instanceof RetriableException);
@@ -259,7 +263,7 @@ public final class EventPublisher implements AutoCloseable {
         if (!failing) {
             failing = true;
             failingSince = System.nanoTime();
-            LOG.warnf("Kafka takes no events, they are kept reason=%s", reason);
+            LOG.warnf("cannot publish events to Kafka, buffering them reason=%s", reason);
         } else if (System.nanoTime() - failingSince > RENEW_AFTER.toNanos()) {
             broken = true;
         }

@@ -16,7 +16,7 @@ public final class KafkaFailures {
     public static String of(Exception failure) {
         String flaw = CertificateFlaw.words(failure);
         if (flaw != null) {
-            return "it " + flaw;
+            return "the broker " + flaw;
         }
         Throwable told = failure;
         while (told.getClass() == KafkaException.class && told.getCause() != null) {

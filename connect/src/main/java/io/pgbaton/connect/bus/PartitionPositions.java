@@ -68,7 +68,7 @@ final class PartitionPositions {
         for (Topic topic : topics) {
             List<PartitionInfo> found = consumer.partitionsFor(topic.kafkaName());
             if (found.isEmpty()) {
-                throw new UnknownTopicOrPartitionException(topic.kafkaName() + " is not there");
+                throw new UnknownTopicOrPartitionException(topic.kafkaName() + " does not exist");
             }
             found.forEach(p -> partitions.add(new TopicPartition(p.topic(), p.partition())));
         }

@@ -83,10 +83,12 @@ final class TopicGate {
         for (Topic topic : Topic.values()) {
             if (now.containsKey(topic) && !before.containsKey(topic)) {
                 LOG.warnf(
-                        "Kafka refuses a topic, so its events are held back; create it or grant the ACLs of docs/kafka.md topic=%s reason=%s",
+                        "Kafka rejected a topic, so its events are buffered; create the topic or grant the ACLs listed in docs/kafka.md topic=%s reason=%s",
                         topic.kafkaName(), now.get(topic));
             } else if (before.containsKey(topic) && !now.containsKey(topic)) {
-                LOG.infof("a refused topic is available now topic=%s", topic.kafkaName());
+                LOG.infof(
+                        "a previously rejected Kafka topic is now available topic=%s",
+                        topic.kafkaName());
             }
         }
         refused = now;

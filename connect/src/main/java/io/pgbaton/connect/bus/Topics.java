@@ -123,7 +123,7 @@ public final class Topics {
             throw e;
         }
         return e instanceof TopicAuthorizationException
-                ? "not authorized to describe or create it"
+                ? "not authorized to describe or create the topic"
                 : KafkaFailures.of(e);
     }
 
@@ -138,7 +138,9 @@ public final class Topics {
                         get(admin.createTopics(List.of(declared)).all());
                     });
         } catch (TopicExistsException e) {
-            LOG.debugf("another service has created the topic topic=%s", topic.kafkaName());
+            LOG.debugf(
+                    "another service has already created the Kafka topic topic=%s",
+                    topic.kafkaName());
         }
     }
 
@@ -151,11 +153,11 @@ public final class Topics {
             if (TopicRetention.needsSetting(topic, get(current))) {
                 apply(topic, settings -> alter(admin, topic, settings));
                 LOG.infof(
-                        "set the retention of a topic that had the broker's defaults topic=%s",
+                        "replaced the broker's default retention of a Kafka topic topic=%s",
                         topic.kafkaName());
             }
         } catch (ApiException e) {
-            warnOnce("cannot check or set the retention of a topic", topic, e);
+            warnOnce("cannot check or set the retention of a Kafka topic", topic, e);
         }
     }
 
@@ -180,7 +182,7 @@ public final class Topics {
             settings.remove(TopicConfig.SEGMENT_MS_CONFIG);
             request.accept(settings);
             warnOnce(
-                    "Kafka refused segment.ms, so events will be deleted later than usual",
+                    "Kafka rejected segment.ms, so expired events will be deleted later than usual",
                     topic,
                     e);
         }

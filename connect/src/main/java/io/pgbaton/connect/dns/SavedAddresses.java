@@ -65,7 +65,9 @@ record SavedAddresses(@Nullable Path directory) {
                 byte[] address = InetAddress.ofLiteral(line.strip()).getAddress();
                 addresses.add(InetAddress.getByAddress(name, address));
             } catch (IllegalArgumentException | UnknownHostException e) {
-                log().debugf("saved address ignored name=%s cause=%s", name, e.getMessage());
+                log().debugf(
+                                "ignoring an invalid address in the DNS cache name=%s cause=%s",
+                                name, e.getMessage());
             }
         }
         return addresses;
@@ -87,7 +89,7 @@ record SavedAddresses(@Nullable Path directory) {
                 Files.deleteIfExists(temporary);
             }
         } catch (IOException e) {
-            log().debugf("address not saved name=%s cause=%s", name, e);
+            log().debugf("cannot save addresses in the DNS cache name=%s cause=%s", name, e);
         }
     }
 

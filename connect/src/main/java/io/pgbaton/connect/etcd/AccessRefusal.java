@@ -24,7 +24,7 @@ final class AccessRefusal {
             return flaw;
         }
         if (status.getCause() instanceof NotSslRecordException) {
-            return "speaks no TLS; write http://";
+            return "does not use TLS; use an http:// endpoint";
         }
         String said = String.valueOf(status.getDescription());
         if (!said.startsWith(CallFailed.SERVER)) {
@@ -32,7 +32,7 @@ final class AccessRefusal {
         }
         String own = said.substring(CallFailed.SERVER.length());
         if (own.equals("user name is empty")) {
-            return "asks for a user and a password";
+            return "requires a user name and password";
         }
         return List.of(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED)
                                 .contains(status.getCode())

@@ -52,7 +52,7 @@ final class Channels {
             }
             return builder.sslContext(context.build()).build();
         } catch (SSLException e) {
-            throw new IllegalStateException("no TLS", e);
+            throw new IllegalStateException("cannot initialize TLS for etcd", e);
         }
     }
 
@@ -68,7 +68,7 @@ final class Channels {
             InetAddress address = InetAddress.getByName(endpoint.host());
             return NettyChannelBuilder.forAddress(new InetSocketAddress(address, endpoint.port()));
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("not an address: " + endpoint.host(), e);
+            throw new IllegalArgumentException("invalid IP address: " + endpoint.host(), e);
         }
     }
 

@@ -24,7 +24,7 @@ record Endpoint(String host, int port, boolean tls) {
                     read.port() < 0 ? DEFAULT_PORT : read.port(),
                     read.scheme().equals("https"));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("not an etcd endpoint: " + text, e);
+            throw new IllegalArgumentException("invalid etcd endpoint: " + text, e);
         }
     }
 

@@ -209,7 +209,9 @@ final class EtcdConditions implements AutoCloseable {
                             if (failure == null) {
                                 quotas.put(name, new Quota(bytes, now));
                             } else {
-                                LOG.debugf("quota not known member=%s cause=%s", name, failure);
+                                LOG.debugf(
+                                        "cannot read the storage quota of an etcd member member=%s cause=%s",
+                                        name, failure);
                             }
                         });
     }
@@ -233,7 +235,7 @@ final class EtcdConditions implements AutoCloseable {
         try {
             return answer.get(timings.budget().toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            LOG.debugf("no status of a member cause=%s", e);
+            LOG.debugf("cannot read the status of an etcd member cause=%s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -122,10 +122,10 @@ final class EtcdHealth implements AutoCloseable {
         if (health.quorum() != told && running) {
             told = health.quorum();
             if (told) {
-                LOG.infof("etcd answers again reachable=%s", health.reachable());
+                LOG.infof("etcd is available again reachable=%s", health.reachable());
             } else {
                 LOG.errorf(
-                        "etcd has no quorum or cannot be reached: nothing will be decided"
+                        "etcd is unreachable or has no quorum; failovers and other decisions are suspended"
                                 + " reachable=%s unreachable=%s refusals=%s",
                         health.reachable(), health.unreachable(), refusals());
             }

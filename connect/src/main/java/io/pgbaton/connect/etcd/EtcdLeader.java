@@ -47,7 +47,7 @@ final class EtcdLeader {
         try {
             return move(host);
         } catch (StoreUnavailable | CallFailed e) {
-            LOG.warnf("etcd leader not moved host=%s reason=%s", host, e.getMessage());
+            LOG.warnf("cannot move the etcd leader host=%s reason=%s", host, e.getMessage());
             return false;
         }
     }
@@ -56,7 +56,9 @@ final class EtcdLeader {
         List<Standing> standings = standings();
         Optional<Standing> leader = leading(standings);
         if (leader.isEmpty()) {
-            LOG.warnf("etcd leader not moved host=%s reason=%s", host, "no leader answers");
+            LOG.warnf(
+                    "cannot move the etcd leader host=%s reason=%s",
+                    host, "no responding member is the leader");
             return false;
         }
         Map<Long, Member> listed = list();
@@ -70,7 +72,9 @@ final class EtcdLeader {
                         .filter(standing -> !standing.isOn(host, listed))
                         .findFirst();
         if (target.isEmpty()) {
-            LOG.warnf("etcd leader not moved host=%s reason=%s", host, "no other member answers");
+            LOG.warnf(
+                    "cannot move the etcd leader host=%s reason=%s",
+                    host, "no voting member on another host is responding");
             return false;
         }
         MoveLeaderRequest request =
@@ -97,7 +101,9 @@ final class EtcdLeader {
                                 StatusRequest.getDefaultInstance());
                 standings.add(new Standing(member, status));
             } catch (StoreUnavailable e) {
-                LOG.debugf("no status member=%s reason=%s", member, e.getMessage());
+                LOG.debugf(
+                        "cannot read the status of an etcd member member=%s reason=%s",
+                        member, e.getMessage());
             }
         }
         return standings;

@@ -66,7 +66,8 @@ final class EtcdLease implements Lease {
      */
     static EtcdLease grant(EtcdMembers members, Duration ttl, Duration budget) {
         if (ttl.getSeconds() < 1 || ttl.getNano() != 0) {
-            throw new IllegalArgumentException("a lease's ttl is in whole seconds: " + ttl);
+            throw new IllegalArgumentException(
+                    "the TTL of a lease must be a positive whole number of seconds: " + ttl);
         }
         long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         LeaseGrantRequest request =
@@ -83,7 +84,7 @@ final class EtcdLease implements Lease {
             }
         } catch (CallFailed e) {
             if (!e.leaseExists()) {
-                throw CallFailed.unavailable("grant lease: refused by etcd", e);
+                throw CallFailed.unavailable("grant lease: rejected by etcd", e);
             }
         }
         EtcdLease lease = new EtcdLease(members, id, ttl, sentAt);
@@ -131,7 +132,9 @@ final class EtcdLease implements Lease {
                     REVOKE_BUDGET,
                     member -> member.call(LeaseGrpc.getLeaseRevokeMethod(), request));
         } catch (StoreUnavailable | CallFailed e) {
-            LOG.debugf("lease not revoked, it will expire lease=%x reason=%s", id, e.getMessage());
+            LOG.debugf(
+                    "cannot revoke an etcd lease, leaving it to expire lease=%x reason=%s",
+                    id, e.getMessage());
         }
     }
 
@@ -151,7 +154,7 @@ final class EtcdLease implements Lease {
                     renewed(renewal);
                 }
             } catch (StoreUnavailable e) {
-                LOG.debugf("lease not renewed lease=%x reason=%s", id, e.getMessage());
+                LOG.debugf("cannot renew an etcd lease lease=%x reason=%s", id, e.getMessage());
             } catch (CallFailed e) {
                 lose(e.reason());
             } catch (InterruptedException e) {
@@ -180,7 +183,7 @@ final class EtcdLease implements Lease {
 
     private void renewed(Renewal renewal) {
         if (renewal.answer.getTTL() <= 0) {
-            lose("etcd knows it no more");
+            lose("the lease no longer exists in etcd");
             return;
         }
         synchronized (this) {
@@ -200,7 +203,7 @@ final class EtcdLease implements Lease {
             state = State.LOST;
             told = List.copyOf(actions);
         }
-        LOG.warnf("lease lost lease=%x reason=%s", id, reason);
+        LOG.warnf("etcd lease lost lease=%x reason=%s", id, reason);
         told.forEach(EtcdLease::run);
     }
 

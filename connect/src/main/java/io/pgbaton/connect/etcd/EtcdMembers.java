@@ -114,7 +114,8 @@ final class EtcdMembers {
         while (true) {
             long now = System.nanoTime();
             if (now - end >= 0 || refusing.size() == members.size()) {
-                throw CallFailed.unavailable(what + ": no answer from etcd in " + budget, last);
+                throw CallFailed.unavailable(
+                        what + ": no response from etcd within " + budget.toMillis() + " ms", last);
             }
             Turn turn = turns.peekFirst();
             if (turn != null && now - nextLaunch >= 0 && now - turn.notBefore >= 0) {
@@ -172,17 +173,23 @@ final class EtcdMembers {
                 } catch (InterruptedException e) {
                     throw interrupted(what, e);
                 } catch (TimeoutException e) {
-                    throw new StoreUnavailable(what + ": may have been applied", e);
+                    throw new StoreUnavailable(
+                            what
+                                    + ": etcd did not confirm the transaction, which may have been applied",
+                            e);
                 }
                 if (last.definite()) {
                     throw last;
                 }
                 if (!last.surelyNotApplied()) {
-                    throw new StoreUnavailable(what + ": may have been applied", last);
+                    throw new StoreUnavailable(
+                            what
+                                    + ": etcd did not confirm the transaction, which may have been applied",
+                            last);
                 }
             }
             if (System.nanoTime() - end >= 0) {
-                throw CallFailed.unavailable(what + ": no member of etcd takes it", last);
+                throw CallFailed.unavailable(what + ": no etcd member accepted the request", last);
             }
             pause(what);
         }
@@ -254,7 +261,7 @@ final class EtcdMembers {
         if (t instanceof CallFailed failed) {
             return failed;
         }
-        throw new IllegalStateException("etcd call", t);
+        throw new IllegalStateException("unexpected failure of an etcd call", t);
     }
 
     /**
@@ -266,7 +273,8 @@ final class EtcdMembers {
     private record Outcome<A>(EtcdMember member, @Nullable A answer, @Nullable Throwable thrown) {
         CallFailed failure() {
             if (thrown == null) {
-                throw new IllegalStateException(member + " answered nothing");
+                throw new IllegalStateException(
+                        member + " returned neither a response nor an error");
             }
             return unwrap(thrown);
         }

@@ -92,7 +92,7 @@ final class EtcdRequests {
     static ByteString prefixEnd(ByteString prefix) {
         byte[] end = prefix.toByteArray();
         if (end.length == 0 || end[end.length - 1] == -1) {
-            throw new IllegalArgumentException("no such prefix: " + prefix.toStringUtf8());
+            throw new IllegalArgumentException("invalid etcd key prefix: " + prefix.toStringUtf8());
         }
         end[end.length - 1]++;
         return ByteString.copyFrom(end);

@@ -76,7 +76,7 @@ public final class EtcdStore implements Store {
     public static EtcdStore connect(
             List<String> endpoints, EtcdAccess access, EtcdTimings timings) {
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("etcd: no endpoint");
+            throw new IllegalArgumentException("no etcd endpoint is configured");
         }
         List<EtcdMember> members =
                 endpoints.stream()
@@ -109,7 +109,8 @@ public final class EtcdStore implements Store {
     @Override
     public OptionalLong commit(@Nullable Fence fence, List<Change<?>> changes) {
         if (changes.isEmpty()) {
-            throw new IllegalArgumentException("a transaction without a change");
+            throw new IllegalArgumentException(
+                    "an etcd transaction must contain at least one change");
         }
         String what = "commit " + changes.getFirst().key().path();
         TxnRequest request = EtcdRequests.commit(fence, changes);
@@ -124,7 +125,7 @@ public final class EtcdStore implements Store {
             if (e.leaseNotFound()) {
                 return OptionalLong.empty();
             }
-            throw CallFailed.unavailable(what + ": refused by etcd", e);
+            throw CallFailed.unavailable(what + ": rejected by etcd", e);
         }
     }
 
@@ -195,7 +196,7 @@ public final class EtcdStore implements Store {
             health.answered();
             return answer;
         } catch (CallFailed e) {
-            throw CallFailed.unavailable(what + ": refused by etcd", e);
+            throw CallFailed.unavailable(what + ": rejected by etcd", e);
         }
     }
 }

@@ -100,7 +100,7 @@ final class EtcdWatch implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException e) {
-                LOG.errorf(e, "watch consumer failed prefix=%s", prefix);
+                LOG.errorf(e, "etcd watch handler failed prefix=%s", prefix);
             }
         }
     }
@@ -108,7 +108,7 @@ final class EtcdWatch implements AutoCloseable {
     private void deliver(WatchResponse response) {
         if (response.getCompactRevision() > next) {
             LOG.warnf(
-                    "watch fell behind compaction prefix=%s revision=%d compacted=%d",
+                    "etcd watch missed compacted revisions, reloading the keys prefix=%s revision=%d compacted=%d",
                     prefix, next, response.getCompactRevision());
             next = response.getCompactRevision();
             onReset.run();
@@ -118,7 +118,7 @@ final class EtcdWatch implements AutoCloseable {
             // The member either lags or has lost data. The consumer finds out which when it lists
             // the keys again.
             LOG.infof(
-                    "watch on a member that is behind prefix=%s revision=%d member=%d",
+                    "etcd watch opened on a member with an older revision, reloading the keys prefix=%s revision=%d member=%d",
                     prefix, next, response.getHeader().getRevision());
             onReset.run();
             return;
@@ -149,7 +149,7 @@ final class EtcdWatch implements AutoCloseable {
         try {
             onChange.accept(change);
         } catch (RuntimeException e) {
-            LOG.errorf(e, "watch consumer failed key=%s", change.path());
+            LOG.errorf(e, "etcd watch handler failed key=%s", change.path());
         }
     }
 }

@@ -108,7 +108,7 @@ final class HostNames extends NameResolverProvider {
                     addresses == null
                             ? StatusOr.fromStatus(
                                     Status.UNAVAILABLE.withDescription(
-                                            member.host() + " is not known"))
+                                            member.host() + " cannot be resolved"))
                             : StatusOr.fromValue(
                                     addresses.stream()
                                             .map(

@@ -46,7 +46,8 @@ final class MemberWatch {
         }
         current = null;
         LOG.debugf(
-                "watch stream ended member=%s prefix=%s reason=%s", member, watch.prefix(), reason);
+                "etcd watch stream ended member=%s prefix=%s reason=%s",
+                member, watch.prefix(), reason);
         Thread.startVirtualThread(watch::disturbed);
         CompletableFuture.delayedExecutor(
                         REOPEN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)

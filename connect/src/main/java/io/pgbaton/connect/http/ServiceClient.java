@@ -60,7 +60,8 @@ public final class ServiceClient implements AutoCloseable {
             server = ServerAddress.http(address).at(path);
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(
-                    new ServiceRefusal("is neither host:port nor https://host:port", e));
+                    new ServiceRefusal(
+                            "has an invalid address; use host:port or https://host:port", e));
         }
         HostResolver.shared().keep(server.host());
         return http.send(server, this::showingToken, timeout)
@@ -82,13 +83,13 @@ public final class ServiceClient implements AutoCloseable {
             return response.body();
         }
         if (response.statusCode() != UNAUTHORIZED) {
-            throw new ServiceRefusal("answers with HTTP status " + response.statusCode());
+            throw new ServiceRefusal("responded with HTTP status " + response.statusCode());
         }
         throw new ServiceRefusal(
                 token == null
-                        ? "asks for a token; name its file (pgbaton.http.token-file,"
+                        ? "requires a token; specify the token file (pgbaton.http.token-file,"
                                 + " --http-token-file)"
-                        : "asks for another token; put the same one into both token files");
+                        : "rejected the token; use the same token in the client's and the server's token files");
     }
 
     private static CompletionException failed(Throwable failure) {
@@ -100,11 +101,11 @@ public final class ServiceClient implements AutoCloseable {
         if (flaw == null && cause instanceof SSLException) {
             flaw =
                     String.valueOf(cause.getMessage()).contains(NO_TLS)
-                            ? "speaks no TLS; its address is without https://"
-                            : "cannot be spoken to by TLS (" + cause.getMessage() + ")";
+                            ? "does not use TLS; remove https:// from its address"
+                            : "cannot be reached over TLS (" + cause.getMessage() + ")";
         }
         if (String.valueOf(cause.getMessage()).startsWith(TOO_LONG)) {
-            flaw = "answers more than any pgbaton service does; correct its address";
+            flaw = "sent a response that is too large for a pgbaton service; check its address";
         }
         return new CompletionException(flaw == null ? cause : new ServiceRefusal(flaw, cause));
     }

@@ -67,7 +67,9 @@ public final class Token {
         } catch (IllegalArgumentException e) {
             String trouble = String.valueOf(e.getMessage());
             if (!trouble.equals(last.trouble)) {
-                LOG.warnf("token not replaced, the one before it counts reason=%s", trouble);
+                LOG.warnf(
+                        "cannot reload the token file, keeping the previous token reason=%s",
+                        trouble);
             }
             return new Seen(last.token, now, trouble);
         }
@@ -83,7 +85,7 @@ public final class Token {
         if (!PRINTABLE.matcher(token).matches()) {
             throw new IllegalArgumentException(
                     file
-                            + ": holds blanks or letters that no HTTP header takes; make a token"
+                            + ": the token contains whitespace or characters that are invalid in an HTTP header; generate one"
                             + " with: openssl rand -hex 32");
         }
         return token;

@@ -99,7 +99,7 @@ public record ClientOptions(
             String method = entry.startsWith("!") ? entry.substring(1) : entry;
             if (entry.startsWith("!") != negated || !METHODS.contains(method)) {
                 throw new IllegalArgumentException(
-                        "require_auth must list methods of %s, either all or none of them with !"
+                        "require_auth must list methods from %s, and either all or none of them must be prefixed with !"
                                 .formatted(METHODS));
             }
             named.add(method);
@@ -114,7 +114,7 @@ public record ClientOptions(
         boolean direct = choice(string, "sslnegotiation", "postgres", "direct").equals("direct");
         if (direct && encryption.mode().compareTo(Encryption.Mode.REQUIRE) < 0) {
             throw new IllegalArgumentException(
-                    "sslnegotiation=direct needs sslmode require, verify-ca or verify-full");
+                    "sslnegotiation=direct requires sslmode require, verify-ca or verify-full");
         }
         return new Tls(
                 encryption,
@@ -144,11 +144,11 @@ public record ClientOptions(
                 cert == null ? null : file(string, "sslkey", directory.resolve("postgresql.key"));
         if (cert != null && key == null) {
             throw new IllegalArgumentException(
-                    "the key of " + cert + " is missing; name it by sslkey");
+                    "the private key for " + cert + " is missing; specify it with sslkey");
         }
         if (mode == Encryption.Mode.VERIFY_CA && root == null) {
             throw new IllegalArgumentException(
-                    "sslmode verify-ca needs your own CA certificate; name its file by sslrootcert");
+                    "sslmode verify-ca requires your own CA certificate; specify its file with sslrootcert");
         }
         return new Encryption(system ? Encryption.Mode.VERIFY_FULL : mode, root, cert, key);
     }
@@ -161,7 +161,7 @@ public record ClientOptions(
         if (encryption.rootCert() == null) {
             if (!lists.isEmpty() && encryption.mode() != Encryption.Mode.DISABLE) {
                 throw new IllegalArgumentException(
-                        "sslcrl and sslcrldir need your own CA certificate; name its file by sslrootcert");
+                        "sslcrl and sslcrldir require your own CA certificate; specify its file with sslrootcert");
             }
         } else if (lists.isEmpty() && Files.exists(directory.resolve("root.crl"))) {
             lists.add(directory.resolve("root.crl"));
@@ -174,7 +174,7 @@ public record ClientOptions(
         int most = version(string, "ssl_max_protocol_version").orElse(VERSIONS.size() - 1);
         if (least > most) {
             throw new IllegalArgumentException(
-                    "ssl_max_protocol_version is lower than ssl_min_protocol_version; correct one");
+                    "ssl_max_protocol_version is lower than ssl_min_protocol_version; correct one of them");
         }
         return VERSIONS.subList(least, most + 1);
     }
@@ -203,8 +203,7 @@ public record ClientOptions(
     }
 
     private static IllegalArgumentException noneOf(String keyword, List<?> choices) {
-        return new IllegalArgumentException(
-                "%s is none of %s; write one of them".formatted(keyword, choices));
+        return new IllegalArgumentException("%s must be one of %s".formatted(keyword, choices));
     }
 
     private static @Nullable Path file(ConnectionString string, String keyword, Path usual) {

@@ -193,7 +193,7 @@ public final class ControlSession implements AutoCloseable {
                 throw new NodeException(
                         NodeException.Kind.REJECTED,
                         null,
-                        address + ": another control session would not end");
+                        address + ": timed out waiting for another control session to terminate");
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
@@ -303,7 +303,9 @@ public final class ControlSession implements AutoCloseable {
     public void reload() throws NodeException {
         if (!execute("select pg_reload_conf()").isTrue()) {
             throw new NodeException(
-                    NodeException.Kind.SQL, null, address + ": its postmaster cannot be signalled");
+                    NodeException.Kind.SQL,
+                    null,
+                    address + ": cannot signal the postmaster to reload its configuration");
         }
     }
 

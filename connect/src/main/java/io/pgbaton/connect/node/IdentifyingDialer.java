@@ -85,7 +85,9 @@ public final class IdentifyingDialer implements NodeDialer {
             throw new NodeException(
                     NodeException.Kind.UNIDENTIFIED,
                     null,
-                    address + ": an unidentified server answers: " + objection.get());
+                    address
+                            + ": the server at this address is not identified as this node: "
+                            + objection.get());
         }
     }
 

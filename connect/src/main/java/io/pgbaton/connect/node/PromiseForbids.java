@@ -10,6 +10,11 @@ public final class PromiseForbids extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public PromiseForbids(String node, Promise promised, Promise mine) {
-        super(node + " promised " + promised + ", which is above " + mine);
+        super(
+                node
+                        + " has a promise to a newer epoch or decider: "
+                        + promised
+                        + " is higher than this coordinator's "
+                        + mine);
     }
 }

@@ -17,7 +17,7 @@ public final class Sql {
      */
     public static String literal(String value) {
         if (value.indexOf('\0') >= 0) {
-            throw new IllegalArgumentException("a value with a NUL character");
+            throw new IllegalArgumentException("an SQL string cannot contain a NUL character");
         }
         return '\'' + value.replace("'", "''") + '\'';
     }

@@ -55,8 +55,7 @@ public final class TypedLogin {
 
     private static Duration seconds(String text) {
         if (!text.strip().matches("-?[0-9]{1,6}")) {
-            throw new IllegalArgumentException(
-                    "connect_timeout is no number of seconds; correct it");
+            throw new IllegalArgumentException("connect_timeout must be a whole number of seconds");
         }
         int seconds = Integer.parseInt(text.strip());
         return seconds <= 0 ? USUAL_PATIENCE : Duration.ofSeconds(seconds);

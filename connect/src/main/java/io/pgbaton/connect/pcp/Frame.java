@@ -56,6 +56,6 @@ record Frame(char type, byte[] payload) {
                 words.append(words.isEmpty() ? "" : ": ").append(text.substring(1).strip());
             }
         }
-        return words.isEmpty() ? "an error without words" : words.toString();
+        return words.isEmpty() ? "no error message was provided" : words.toString();
     }
 }

@@ -56,11 +56,11 @@ public record KnownBackends(
                             .toList();
             if (same.isEmpty()) {
                 remarks.add(
-                        "its pgpool.conf has no backend %s (%s); add it as the cluster file writes it, and reload"
+                        "pgpool.conf has no backend %s (%s); add it with the host and port from the cluster file, and reload pgpool"
                                 .formatted(node.endpoint(), node.name()));
             } else if (same.size() > 1) {
                 remarks.add(
-                        "its backends %s are all %s; keep one of them"
+                        "pgpool's backends %s all point to %s; keep only one of them"
                                 .formatted(
                                         same.stream()
                                                 .map(b -> String.valueOf(b.id()))
@@ -71,10 +71,10 @@ public record KnownBackends(
         for (Backend backend : backends) {
             Optional<Node> node = node(backend);
             if (node.isPresent() && !backend.attached()) {
-                remarks.add("it does not use " + node.get().name());
+                remarks.add("pgpool has detached " + node.get().name());
             } else if (node.isEmpty()) {
                 remarks.add(
-                        "its backend %d (%s) is no node of the cluster file, and is not used after a move of the primary"
+                        "pgpool's backend %d (%s) is not a node in the cluster file, and will not be used after a failover or switchover"
                                 .formatted(backend.id(), backend.endpoint()));
             }
         }

@@ -225,7 +225,8 @@ public final class Pcp implements AutoCloseable {
     private List<List<String>> nodes(int backend) throws PcpFailure {
         List<List<String>> nodes = items('I', "NodeInfo", String.valueOf(backend));
         if (nodes.stream().anyMatch(node -> node.size() <= NODE_PARTS)) {
-            throw new PcpFailure(Kind.GARBLED, address + " is older than pgpool-II 4.3; update it");
+            throw new PcpFailure(
+                    Kind.GARBLED, address + " runs a pgpool-II version older than 4.3; upgrade it");
         }
         return nodes;
     }
@@ -285,7 +286,8 @@ public final class Pcp implements AutoCloseable {
     private Frame answer(char request) throws PcpFailure {
         Frame frame = wire.receive();
         if (frame.type() == 'E') {
-            throw new PcpFailure(Kind.REFUSED, "pgpool at " + address + " says: " + frame.error());
+            throw new PcpFailure(
+                    Kind.REFUSED, "pgpool at " + address + " returned an error: " + frame.error());
         }
         if (frame.type() != Character.toLowerCase(request == 'J' ? 'D' : request)) {
             throw garbled();
@@ -296,7 +298,8 @@ public final class Pcp implements AutoCloseable {
     private PcpFailure garbled() {
         return new PcpFailure(
                 Kind.GARBLED,
-                address + " answers what no pgpool does; write pcp_port of pgpool.conf");
+                address
+                        + " sent an invalid PCP response; check that the pool's admin address uses pcp_port from pgpool.conf");
     }
 
     private static String password(Role user) throws PcpFailure {
@@ -321,7 +324,8 @@ public final class Pcp implements AutoCloseable {
             }
             return HexFormat.of().formatHex(digest.digest(all.toByteArray()));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM has no MD5, which PCP logs in with", e);
+            throw new IllegalStateException(
+                    "this JVM does not support MD5, which PCP authentication requires", e);
         }
     }
 }

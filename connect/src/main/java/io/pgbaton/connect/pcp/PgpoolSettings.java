@@ -56,16 +56,16 @@ public record PgpoolSettings(Map<String, String> values) {
      */
     public Optional<String> obstacle() {
         if (!values.containsKey("backend_clustering_mode")) {
-            return Optional.of("it is older than pgpool-II 4.2; update it");
+            return Optional.of("pgpool-II is older than 4.2; upgrade it");
         }
         if (!value("backend_clustering_mode").equals(STREAMING)) {
             return Optional.of(
-                    "it is not in streaming replication mode; set backend_clustering_mode ="
+                    "pgpool is not in streaming replication mode; set backend_clustering_mode ="
                             + " 'streaming_replication' and restart it");
         }
         if (!value("follow_primary_command").isEmpty()) {
             return Optional.of(
-                    "it would run its follow_primary_command on every standby when the primary"
+                    "pgpool would run its follow_primary_command on every standby when the primary"
                             + " changes; set follow_primary_command = '' and reload it");
         }
         return backends().stream()
@@ -73,7 +73,7 @@ public record PgpoolSettings(Map<String, String> values) {
                 .findFirst()
                 .map(
                         backend ->
-                                "it writes to %s whatever happens; take ALWAYS_PRIMARY out of backend_flag%d and restart it"
+                                "pgpool always sends writes to %s, even after a failover; remove ALWAYS_PRIMARY from backend_flag%d and restart it"
                                         .formatted(backend.endpoint(), backend.id()));
     }
 
@@ -82,12 +82,12 @@ public record PgpoolSettings(Map<String, String> values) {
         List<String> advice = new ArrayList<>();
         if (!value("failover_command").isEmpty()) {
             advice.add(
-                    "set failover_command = '': it promotes a standby on its own, beside the one that"
-                            + " is chosen");
+                    "set failover_command = '': otherwise pgpool promotes a standby itself, in addition to the one that"
+                            + " pgbaton chooses");
         }
         if (value("failover_on_backend_error").equals("1")) {
             advice.add(
-                    "set failover_on_backend_error = off: after the first error it serves nobody until"
+                    "set failover_on_backend_error = off: otherwise, after the first backend error, pgpool serves no clients until"
                             + " it finds a primary by itself");
         }
         return advice;

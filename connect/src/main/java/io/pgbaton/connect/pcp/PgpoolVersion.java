@@ -40,7 +40,7 @@ public final class PgpoolVersion {
         }
         int next = Math.max(line, OLDEST);
         return Optional.of(
-                "PCP of this version can hang after an order; update pgpool-II to 4.%d.%d or later"
+                "PCP can hang after a command in this version; upgrade pgpool-II to 4.%d.%d or later"
                         .formatted(next % 1_000, WELL.getOrDefault(next, 0)));
     }
 }

@@ -46,9 +46,9 @@ final class Wire implements AutoCloseable {
             throw new PcpFailure(
                     Kind.SILENT,
                     address
-                            + " is not reached by PCP ("
+                            + " cannot be reached over PCP ("
                             + e.getMessage()
-                            + "); is pgpool running, and pcp_listen_addresses set in its pgpool.conf?",
+                            + "); check that pgpool is running and that pcp_listen_addresses is set in pgpool.conf",
                     e);
         }
     }
@@ -70,15 +70,18 @@ final class Wire implements AutoCloseable {
                 if (length < 0 || length > Frame.LONGEST) {
                     throw new PcpFailure(
                             Kind.GARBLED,
-                            address + " does not speak PCP; write pcp_port of pgpool.conf");
+                            address
+                                    + " does not use the PCP protocol; check that the pool's admin address uses pcp_port from pgpool.conf");
                 }
                 received += 1 + Integer.BYTES + length;
                 if (received > MOST) {
-                    throw new PcpFailure(Kind.GARBLED, address + " does not come to an end");
+                    throw new PcpFailure(
+                            Kind.GARBLED,
+                            address + " sent a PCP response that exceeds the size limit");
                 }
                 Frame frame = new Frame(type, in.readNBytes(length));
                 if (frame.payload().length < length) {
-                    throw new EOFException("it hung up in the middle of an answer");
+                    throw new EOFException("the connection was closed in the middle of a response");
                 }
                 if (type != 'N') {
                     return frame;
@@ -103,16 +106,16 @@ final class Wire implements AutoCloseable {
         String reason =
                 switch (e) {
                     case SocketTimeoutException late -> "did not answer in time";
-                    case EOFException over -> "hung up";
-                    default -> "broke off: " + e.getMessage();
+                    case EOFException over -> "closed the connection";
+                    default -> "lost the connection: " + e.getMessage();
                 };
-        return new PcpFailure(Kind.SILENT, "PCP of " + address + " " + reason, e);
+        return new PcpFailure(Kind.SILENT, "the PCP server of " + address + " " + reason, e);
     }
 
     private int left() throws SocketTimeoutException {
         long millis = (end - System.nanoTime()) / 1_000_000;
         if (millis <= 0) {
-            throw new SocketTimeoutException("no time is left");
+            throw new SocketTimeoutException("the PCP session timed out");
         }
         return (int) Math.min(millis, Integer.MAX_VALUE);
     }

@@ -31,7 +31,7 @@ final class KnownLogins {
         Boolean before = hashed.putIfAbsent(server, false);
         if (before == null) {
             LOG.warnf(
-                    "password sent in clear text server=%s advice=use sslmode verify-full, or scram-sha-256",
+                    "password sent in clear text to an unverified server server=%s advice=use sslmode verify-full, or scram-sha-256",
                     server);
         }
         return before == null || !before;

@@ -246,7 +246,7 @@ final class LibpqAuthentication {
             digest.update(first);
             return HexFormat.of().formatHex(digest.digest(second));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no MD5", e);
+            throw new IllegalStateException("this JVM does not support MD5", e);
         }
     }
 

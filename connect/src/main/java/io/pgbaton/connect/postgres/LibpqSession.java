@@ -70,7 +70,7 @@ final class LibpqSession implements Session {
         CompletableFuture<Rows> answer = new CompletableFuture<>();
         pending = answer;
         if (closed.isDone()) {
-            throw broken("the session is over");
+            throw broken("the session is closed");
         }
         try {
             stream.send('Q', MessageStream.string(sql));
@@ -90,7 +90,7 @@ final class LibpqSession implements Session {
         } catch (InterruptedException e) {
             abort();
             Thread.currentThread().interrupt();
-            throw broken("interrupted in a statement");
+            throw broken("interrupted while running a statement");
         }
     }
 
@@ -146,7 +146,7 @@ final class LibpqSession implements Session {
                 default -> {}
             }
         }
-        throw broken("its answer did not come to an end");
+        throw broken("the query result exceeds the size limit");
     }
 
     private static List<String> columns(Message description) {

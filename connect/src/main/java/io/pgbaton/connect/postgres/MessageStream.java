@@ -89,7 +89,7 @@ final class MessageStream {
     }
 
     static IOException notPostgres() {
-        return new IOException("the answer is not in PostgreSQL's protocol; check the port");
+        return new IOException("the server does not use the PostgreSQL protocol; check the port");
     }
 
     static IOException closed() {

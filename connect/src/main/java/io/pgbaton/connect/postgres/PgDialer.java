@@ -205,7 +205,9 @@ public final class PgDialer implements NodeDialer {
             byte said = await(address, answer, timeout);
             if (said != 'G' && said != 'N') {
                 throw new NodeException(
-                        NodeException.Kind.REJECTED, null, address + " takes no new connection");
+                        NodeException.Kind.REJECTED,
+                        null,
+                        address + " is not accepting new connections");
             }
         } finally {
             pending.onSuccess(NetSocket::close);

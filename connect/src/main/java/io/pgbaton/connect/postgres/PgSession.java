@@ -65,7 +65,7 @@ final class PgSession implements Session {
         try {
             if (closed.isDone()) {
                 throw new NodeException(
-                        NodeException.Kind.BROKEN, null, address + ": the session is over");
+                        NodeException.Kind.BROKEN, null, address + ": the session is closed");
             }
             limit.begin();
             List<CompletableFuture<RowSet<Row>>> sent = new ArrayList<>(statements.size());
@@ -91,7 +91,7 @@ final class PgSession implements Session {
                 throw new NodeException(
                         NodeException.Kind.BROKEN,
                         null,
-                        address + ": its answer did not come to an end",
+                        address + ": the query result exceeds the size limit",
                         e);
             }
             throw Failures.ofStatement(address, e.getCause() == null ? e : e.getCause());
@@ -106,7 +106,10 @@ final class PgSession implements Session {
             abort();
             Thread.currentThread().interrupt();
             throw new NodeException(
-                    NodeException.Kind.BROKEN, null, address + ": interrupted in a statement", e);
+                    NodeException.Kind.BROKEN,
+                    null,
+                    address + ": interrupted while running a statement",
+                    e);
         }
     }
 

@@ -39,7 +39,7 @@ public final class SaltedPasswords extends Provider {
     private static final String ALGORITHM = "PBKDF2WithHmacSHA256";
 
     private SaltedPasswords(Derivation derivation) {
-        super(NAME, "1", "remembers derived keys of SCRAM logins");
+        super(NAME, "1", "caches the derived keys of SCRAM logins");
         putService(
                 new Service(
                         this,
@@ -69,7 +69,7 @@ public final class SaltedPasswords extends Provider {
             SecretKeyFactory real = SecretKeyFactory.getInstance(ALGORITHM);
             Security.insertProviderAt(new SaltedPasswords(new Derivation(real)), 1);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no " + ALGORITHM, e);
+            throw new IllegalStateException("this JVM does not support " + ALGORITHM, e);
         }
     }
 
@@ -121,7 +121,7 @@ public final class SaltedPasswords extends Provider {
         private static ByteBuffer nameOf(PBEKeySpec spec) throws InvalidKeySpecException {
             byte[] salt = spec.getSalt();
             if (salt == null) {
-                throw new InvalidKeySpecException("no salt");
+                throw new InvalidKeySpecException("the key specification has no salt");
             }
             char[] password = spec.getPassword();
             try {
@@ -136,7 +136,7 @@ public final class SaltedPasswords extends Provider {
                 digest.update(StandardCharsets.UTF_8.encode(CharBuffer.wrap(password)));
                 return ByteBuffer.wrap(digest.digest());
             } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("this JDK has no SHA-256", e);
+                throw new IllegalStateException("this JVM does not support SHA-256", e);
             } finally {
                 Arrays.fill(password, '\0');
             }
@@ -156,7 +156,7 @@ public final class SaltedPasswords extends Provider {
             if (spec instanceof PBEKeySpec pbe) {
                 return derivation.of(pbe);
             }
-            throw new InvalidKeySpecException("only PBEKeySpec");
+            throw new InvalidKeySpecException("only PBEKeySpec is supported");
         }
 
         @Override

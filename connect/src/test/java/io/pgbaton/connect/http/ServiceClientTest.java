@@ -46,8 +46,10 @@ class ServiceClientTest {
 
         assertThat(ask(address, null, token("sesame"))).isEqualTo("{}");
         assertThat(refusal(address, null, token("simsim")))
-                .isEqualTo("asks for another token; put the same one into both token files");
-        assertThat(refusal(address, null, null)).startsWith("asks for a token; name its file");
+                .isEqualTo(
+                        "rejected the token; use the same token in the client's and the server's token files");
+        assertThat(refusal(address, null, null))
+                .startsWith("requires a token; specify the token file");
     }
 
     @Test
@@ -68,14 +70,15 @@ class ServiceClientTest {
         String address = serve(HttpServer.create());
 
         assertThat(refusal("https://" + address, null, null))
-                .isEqualTo("speaks no TLS; its address is without https://");
+                .isEqualTo("does not use TLS; remove https:// from its address");
     }
 
     @Test
     void shouldSayThatAnAnswerHasNoEnd() throws IOException {
         try (RudeServer other = new RudeServer(RudeServer.Manner.BABBLES)) {
             assertThat(refusal(other.address(), null, null))
-                    .isEqualTo("answers more than any pgbaton service does; correct its address");
+                    .isEqualTo(
+                            "sent a response that is too large for a pgbaton service; check its address");
         }
     }
 

@@ -67,7 +67,8 @@ class ControlSessionChangeTest {
         // Then
         assertThatExceptionOfType(NodeException.class)
                 .isThrownBy(control::reload)
-                .withMessage("pg2 (10.0.0.2:5432): its postmaster cannot be signalled");
+                .withMessage(
+                        "pg2 (10.0.0.2:5432): cannot signal the postmaster to reload its configuration");
     }
 
     @Test

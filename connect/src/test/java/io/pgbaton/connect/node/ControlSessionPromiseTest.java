@@ -24,7 +24,10 @@ class ControlSessionPromiseTest {
         // When, Then
         assertThatExceptionOfType(PromiseForbids.class)
                 .isThrownBy(fixture::open)
-                .withMessage("pg2 promised " + higher + ", which is above 5_42");
+                .withMessage(
+                        "pg2 has a promise to a newer epoch or decider: "
+                                + higher
+                                + " is higher than this coordinator's 5_42");
         assertThat(fixture.session.isOpen()).isFalse();
         assertThat(fixture.log).noneMatch(sql -> sql.startsWith("alter system"));
     }

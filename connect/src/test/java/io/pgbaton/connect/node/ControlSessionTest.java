@@ -114,7 +114,7 @@ class ControlSessionTest {
         // When, Then
         assertThatExceptionOfType(NodeException.class)
                 .isThrownBy(() -> fixture.open(Duration.ofNanos(-1)))
-                .withMessageContaining("another control session would not end")
+                .withMessageContaining("timed out waiting for another control session to terminate")
                 .satisfies(e -> assertThat(e.kind()).isEqualTo(NodeException.Kind.REJECTED));
         assertThat(fixture.session.isOpen()).isFalse();
         assertThat(fixture.steps()).last().isEqualTo("lock");

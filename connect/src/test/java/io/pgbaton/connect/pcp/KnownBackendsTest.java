@@ -70,10 +70,11 @@ class KnownBackendsTest {
         // Then
         assertThat(known.remarks())
                 .satisfiesExactly(
-                        twice -> assertThat(twice).contains("1 and 2 are all pg1"),
+                        twice -> assertThat(twice).contains("1 and 2 all point to pg1"),
                         second -> assertThat(second).contains("no backend db2.example:5432 (pg2)"),
                         third -> assertThat(third).contains("no backend 10.0.0.3:5432 (pg3)"),
-                        stranger -> assertThat(stranger).contains("3 (10.0.0.9:5432) is no node"));
+                        stranger ->
+                                assertThat(stranger).contains("3 (10.0.0.9:5432) is not a node"));
     }
 
     private static KnownBackends known(Backend... backends) {

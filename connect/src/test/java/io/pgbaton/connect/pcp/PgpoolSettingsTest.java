@@ -64,7 +64,7 @@ class PgpoolSettingsTest {
     @CsvSource({
         "follow_primary_command, /etc/follow.sh %h, set follow_primary_command = ",
         "backend_clustering_mode, 3, set backend_clustering_mode",
-        "backend_flag0, ALWAYS_PRIMARY|ALLOW_TO_FAILOVER, take ALWAYS_PRIMARY out of backend_flag0"
+        "backend_flag0, ALWAYS_PRIMARY|ALLOW_TO_FAILOVER, remove ALWAYS_PRIMARY from backend_flag0"
     })
     void shouldNotBeLedWhereThatDoesHarm(String name, String value, String cure) {
         assertThat(with(name, value).obstacle().orElseThrow()).contains(cure);
@@ -77,7 +77,7 @@ class PgpoolSettingsTest {
     @Test
     void shouldNotAskAnOldVersionForSettingsThatItDoesNotKnow() {
         assertThat(new PgpoolSettings(Map.of("master_slave_mode", "1")).obstacle().orElseThrow())
-                .contains("update it");
+                .contains("upgrade it");
     }
 
     @ParameterizedTest

@@ -18,7 +18,7 @@ class PgpoolVersionTest {
     })
     void shouldNameTheVersionToUpdateTo(String version, String wanted) {
         assertThat(PgpoolVersion.advice(version).orElseThrow())
-                .contains("update pgpool-II to " + wanted + " or later");
+                .contains("upgrade pgpool-II to " + wanted + " or later");
     }
 
     @ParameterizedTest

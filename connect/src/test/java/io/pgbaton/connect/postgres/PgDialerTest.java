@@ -137,7 +137,7 @@ class PgDialerTest {
         }
 
         // Then
-        assertThat(told).hasMessageContaining("did not come to an end");
+        assertThat(told).hasMessageContaining("the query result exceeds the size limit");
     }
 
     /**

@@ -85,7 +85,7 @@ public record PoolLogins(
         }
         List<String> remarks = new ArrayList<>(seen.remarks() == null ? List.of() : seen.remarks());
         remarks.add(
-                "whether new clients get in is not known, since %s does not: %s"
+                "it is unknown whether new clients can log in, because the test login as %s fails: %s"
                         .formatted(user, detail));
         return seen.with(remarks);
     }

@@ -37,7 +37,8 @@ class PoolLoginsTest {
         assertThat(seen.remarks())
                 .singleElement()
                 .asString()
-                .startsWith("whether new clients get in is not known, since m does not")
+                .startsWith(
+                        "it is unknown whether new clients can log in, because the test login as m fails")
                 .contains(refused);
     }
 

@@ -20,7 +20,7 @@ public sealed interface PauseReason {
     record Suspected(long id, Epoch epoch, Instant since) implements PauseReason {
         @Override
         public String text() {
-            return "the primary of epoch " + epoch + " is suspected";
+            return "the primary of epoch " + epoch + " is suspected to have failed";
         }
 
         boolean sameAs(Suspected other) {
@@ -38,9 +38,9 @@ public sealed interface PauseReason {
     record Recovering(Epoch epoch, boolean planned) implements PauseReason {
         @Override
         public String text() {
-            return (planned ? "a switchover to epoch " : "a recovery to epoch ")
+            return (planned ? "a switchover to epoch " : "a failover to epoch ")
                     + epoch
-                    + " is under way";
+                    + " is in progress";
         }
     }
 
@@ -51,7 +51,8 @@ public sealed interface PauseReason {
     record Following(Epoch epoch) implements PauseReason {
         @Override
         public String text() {
-            return "the pool behind is being led to epoch " + epoch;
+            return "waiting for the pool named in via to be rerouted to the primary of epoch "
+                    + epoch;
         }
     }
 }

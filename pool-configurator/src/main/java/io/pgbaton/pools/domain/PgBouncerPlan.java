@@ -47,22 +47,27 @@ public record PgBouncerPlan(
      */
     public Optional<PgBouncerAction.Refuse> refusal(Epoch seen, String text) {
         if (seen.compareTo(target.epoch()) > 0) {
-            return refuse("epoch " + target.epoch() + " is below " + seen + ", which was applied");
+            return refuse(
+                    "epoch "
+                            + target.epoch()
+                            + " is lower than epoch "
+                            + seen
+                            + ", which has already been applied to this pool");
         }
         Optional<Fragment.Header> header = Fragment.header(text);
         if (header.isPresent() && !header.get().cluster().equals(cluster)) {
             return refuse(
-                    "the fragment belongs to cluster "
+                    "the pool's include file belongs to cluster "
                             + header.get().cluster()
-                            + "; give each pool a fragment of its own, or remove the file");
+                            + "; give each pool its own include file (fragment), or remove the file");
         }
         if (header.isPresent() && header.get().epoch().compareTo(target.epoch()) > 0) {
             return refuse(
-                    "the fragment carries epoch "
+                    "the pool's include file has epoch "
                             + header.get().epoch()
-                            + ", above "
+                            + ", which is higher than the current epoch "
                             + target.epoch()
-                            + "; if that is an error, remove the file");
+                            + "; if the file is wrong, remove it");
         }
         return Optional.empty();
     }
@@ -106,9 +111,9 @@ public record PgBouncerPlan(
     public Optional<String> drift(PgBouncerSnapshot look) {
         List<String> found = new ArrayList<>();
         if (look.fragment().isEmpty()) {
-            found.add("no fragment");
+            found.add("include file missing");
         } else if (!look.fragment().equals(fragment().text())) {
-            found.add("another fragment");
+            found.add("include file modified");
         }
         for (String name : databases) {
             DatabaseState database = look.databases().get(name);
@@ -116,7 +121,7 @@ public record PgBouncerPlan(
                 found.add(name + " missing");
             } else {
                 if (!database.leadsTo(target)) {
-                    found.add(name + " leads to " + database.endpoint());
+                    found.add(name + " routes to " + database.endpoint());
                 }
                 if (database.paused() != queue && !byHand.contains(name)) {
                     found.add(name + (queue ? " not paused" : " paused"));

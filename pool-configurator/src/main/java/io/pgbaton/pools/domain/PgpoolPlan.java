@@ -31,11 +31,11 @@ public record PgpoolPlan(Target target, int timeline) {
         Optional<PgpoolBackend> wanted = preferred(backends, target.node());
         if (wanted.isEmpty()) {
             return new PgpoolAction.Refuse(
-                    "its pgpool.conf has no backend "
+                    "pgpool.conf has no backend "
                             + target.endpoint()
                             + " ("
                             + target.node()
-                            + "); add it as the cluster file writes it, and reload");
+                            + "); add it with the host and port from the cluster file, and reload pgpool");
         }
         int id = wanted.get().id();
         return wanted.get().attached() ? new PgpoolAction.Lead(id) : new PgpoolAction.Attach(id);

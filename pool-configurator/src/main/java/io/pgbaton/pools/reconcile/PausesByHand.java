@@ -55,7 +55,9 @@ final class PausesByHand {
             try {
                 names = Set.copyOf(maintenance.names());
             } catch (StoreUnavailable e) {
-                throw new ConsoleFailure("not known what is to stay paused: " + e.getMessage(), e);
+                throw new ConsoleFailure(
+                        "cannot read the manually paused databases from etcd: " + e.getMessage(),
+                        e);
             }
         }
         return names;
@@ -107,7 +109,9 @@ final class PausesByHand {
             names = Set.copyOf(now);
             return true;
         } catch (StoreUnavailable e) {
-            LOG.debugf("not noted what is to stay paused reason=%s", e.getMessage());
+            LOG.debugf(
+                    "cannot record the manually paused databases in etcd reason=%s",
+                    e.getMessage());
             return false;
         }
     }

@@ -150,7 +150,9 @@ final class PgBouncerReconciler implements PoolReconciler {
 
     private void resetWelcome(List<String> databases) throws ConsoleFailure {
         for (String database : welcome.due(databases, pgbouncer.console().pools())) {
-            LOG.infof("renewing server connections %s database=%s", identity, database);
+            LOG.infof(
+                    "sending RECONNECT to clear the parameters of failed server logins %s database=%s",
+                    identity, database);
             pgbouncer.console().reconnect(database);
         }
     }
@@ -174,7 +176,7 @@ final class PgBouncerReconciler implements PoolReconciler {
                     pgbouncer.console().resume(database);
                 }
             } catch (ConsoleFailure e) {
-                LOG.warnf("not resumed %s reason=%s", identity, e.getMessage());
+                LOG.warnf("cannot resume a paused database %s reason=%s", identity, e.getMessage());
             }
         }
     }
@@ -209,7 +211,7 @@ final class PgBouncerReconciler implements PoolReconciler {
         return switch (byHand.judge(paused(look))) {
             case DOUBTFUL -> Outcome.DOUBTED;
             case BY_HAND -> {
-                String found = "paused by hand, and left so: " + byHand.names();
+                String found = "paused by an operator, and left paused: " + byHand.names();
                 reporter.drifted(plan.target().epoch(), plan.expectation(), found);
                 yield Outcome.OVERTAKEN;
             }
@@ -257,7 +259,7 @@ final class PgBouncerReconciler implements PoolReconciler {
     }
 
     private void perform(PgBouncerAction action) throws ConsoleFailure, IOException {
-        LOG.debugf("doing %s action=%s", identity, action);
+        LOG.debugf("performing a PgBouncer action %s action=%s", identity, action);
         switch (action) {
             case PgBouncerAction.Pause pause ->
                     pgbouncer.console().pause(List.of(pause.database()), PAUSE_ANSWER);
@@ -266,7 +268,9 @@ final class PgBouncerReconciler implements PoolReconciler {
             case PgBouncerAction.Reload reload -> pgbouncer.console().reload();
             case PgBouncerAction.Resume resume -> pgbouncer.console().resume(resume.database());
             case PgBouncerAction.Cut cut -> {
-                LOG.infof("cutting %s connections=%s", identity, cut.servers());
+                LOG.infof(
+                        "closing connections to a server that is no longer the target %s connections=%s",
+                        identity, cut.servers());
                 pgbouncer.console().cut(cut.database(), cut.servers());
             }
             case PgBouncerAction.Refuse refuse -> throw new IllegalStateException(refuse.reason());
@@ -277,12 +281,14 @@ final class PgBouncerReconciler implements PoolReconciler {
         try {
             pgbouncer.fragment().harden();
         } catch (IOException e) {
-            LOG.warnf("fragment may not survive a crash %s reason=%s", identity, e.getMessage());
+            LOG.warnf(
+                    "cannot sync the include file to disk, so a crash may undo its last change %s reason=%s",
+                    identity, e.getMessage());
         }
     }
 
     private String stubborn(PgBouncerPlan plan) {
-        return "PgBouncer does not take what it is told: wanted "
+        return "PgBouncer did not apply the configuration: expected "
                 + plan.expectation()
                 + "; found "
                 + last.databases().values().stream()
@@ -290,8 +296,8 @@ final class PgBouncerReconciler implements PoolReconciler {
                         .map(d -> d.name() + " at " + d.endpoint() + (d.paused() ? ", paused" : ""))
                         .sorted()
                         .toList()
-                + ". Is "
+                + ". Check that pgbouncer.ini has a %include for "
                 + identity.spec().fragment()
-                + " in its %include, without another entry of that name after it? See its log, too";
+                + " and no later entry with the same database name, and see PgBouncer's log";
     }
 }

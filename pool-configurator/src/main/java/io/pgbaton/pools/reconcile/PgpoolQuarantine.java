@@ -41,7 +41,7 @@ final class PgpoolQuarantine {
             for (PgpoolBackend backend : pgpool.backends()) {
                 if (backend.node().equals(target.node()) && backend.attached()) {
                     LOG.warnf(
-                            "detaching an unidentified server node=%s address=%s",
+                            "detaching an unidentified server from pgpool node=%s address=%s",
                             target.node(), target.endpoint());
                     pgpool.detach(backend.id());
                 }

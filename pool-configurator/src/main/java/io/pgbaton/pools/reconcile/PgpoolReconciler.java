@@ -87,7 +87,11 @@ final class PgpoolReconciler implements PoolReconciler {
             last.settled(false);
             reporter.failed(
                     target.epoch(),
-                    "epoch " + target.epoch() + " is below " + seen + ", which was applied");
+                    "epoch "
+                            + target.epoch()
+                            + " is lower than epoch "
+                            + seen
+                            + ", which has already been applied to this pool");
             return Outcome.REFUSED;
         }
         PgpoolPlan plan = new PgpoolPlan(target, declaration.timeline());
@@ -107,7 +111,7 @@ final class PgpoolReconciler implements PoolReconciler {
                     : astray(
                             plan,
                             reached.told(),
-                            "it leads to " + reached.told() + " in the place of " + target.node());
+                            "pgpool routes to " + reached.told() + " instead of " + target.node());
         } catch (ConsoleFailure e) {
             return unseen(plan, String.valueOf(e.getMessage()));
         }
@@ -138,7 +142,7 @@ final class PgpoolReconciler implements PoolReconciler {
             }
             return access.pgpool().writesTo(target)
                     ? there(plan, standbysOf(target), reason)
-                    : astray(plan, "nobody", reason);
+                    : astray(plan, "no confirmed primary", reason);
         } catch (ConsoleFailure e) {
             return troubled(plan, reason + "; " + e.getMessage());
         }
@@ -148,7 +152,7 @@ final class PgpoolReconciler implements PoolReconciler {
         try {
             return access.pgpool().standbysOf(target);
         } catch (ConsoleFailure e) {
-            LOG.debugf("standbys not known %s reason=%s", identity, e.getMessage());
+            LOG.debugf("cannot list the streaming standbys %s reason=%s", identity, e.getMessage());
             return Set.of();
         }
     }
@@ -176,7 +180,9 @@ final class PgpoolReconciler implements PoolReconciler {
         } catch (ConsoleFailure e) {
             return troubled(plan, String.valueOf(e.getMessage()));
         } catch (StoreUnavailable e) {
-            LOG.debugf("standbys stay as they are %s reason=%s", identity, e.getMessage());
+            LOG.debugf(
+                    "not reattaching standbys because etcd is unavailable %s reason=%s",
+                    identity, e.getMessage());
         }
         if (trouble != null) {
             return troubled(plan, trouble);
@@ -247,7 +253,7 @@ final class PgpoolReconciler implements PoolReconciler {
                 return null;
             }
             if (next.times() > 1 && access.pgpool().writesTo(target)) {
-                return "by its own word it writes to " + target.node();
+                return "pgpool reports that its primary is " + target.node();
             }
             note(backends, target);
             order = next;
@@ -266,12 +272,14 @@ final class PgpoolReconciler implements PoolReconciler {
         try {
             standbys.returning(backends, target.node());
         } catch (ConsoleFailure | StoreUnavailable e) {
-            LOG.warnf("a detached standby may return %s reason=%s", identity, e.getMessage());
+            LOG.warnf(
+                    "cannot record the manually detached standbys, so they may be reattached %s reason=%s",
+                    identity, e.getMessage());
         }
     }
 
     private void perform(PgpoolAction action) throws ConsoleFailure {
-        LOG.infof("ordering %s action=%s", identity, action);
+        LOG.infof("sending a PCP command to pgpool %s action=%s", identity, action);
         switch (action) {
             case PgpoolAction.Attach attach -> access.pgpool().attach(attach.backend());
             case PgpoolAction.Lead lead -> access.pgpool().lead(lead.backend());
@@ -293,7 +301,7 @@ final class PgpoolReconciler implements PoolReconciler {
             last.settled(false);
             reporter.failed(plan.target().epoch(), reason);
         }
-        LOG.debugf("in trouble %s reason=%s", identity, reason);
+        LOG.debugf("pgpool check failed %s reason=%s", identity, reason);
         return lasting && plan.target().equals(served) ? Outcome.REFUSED : Outcome.DOUBTED;
     }
 

@@ -73,7 +73,9 @@ public final class PoolFleet implements AutoCloseable {
             }
             PoolIdentity identity = PoolIdentity.of(spec, pool);
             if (pool.credentials() == null) {
-                LOG.errorf("pool without credentials is left alone %s", identity);
+                LOG.errorf(
+                        "cannot manage a pool that has no credentials in the cluster file %s",
+                        identity);
             } else {
                 declared.put(pool.name(), identity);
             }
@@ -102,7 +104,7 @@ public final class PoolFleet implements AutoCloseable {
         PoolWorker worker = factory.apply(identity);
         worker.declare(declaration(identity, view));
         worker.start();
-        LOG.infof("pool taken over %s console=%s", identity, identity.spec().admin());
+        LOG.infof("started managing the pool %s console=%s", identity, identity.spec().admin());
         return worker;
     }
 

@@ -61,7 +61,9 @@ final class PoolReporter implements AutoCloseable {
         Instant at = now();
         afterwards.execute(
                 () -> {
-                    LOG.infof("paused %s reason=%s tookMillis=%s", identity, reason, millis(took));
+                    LOG.infof(
+                            "pool paused %s reason=%s tookMillis=%s",
+                            identity, reason, millis(took));
                     ports.events()
                             .accept(
                                     new PoolPaused(
@@ -88,7 +90,8 @@ final class PoolReporter implements AutoCloseable {
                 ports.pauses().paused(epoch);
                 return;
             } catch (StoreUnavailable e) {
-                LOG.debugf("pause not recorded %s reason=%s", identity, e.getMessage());
+                LOG.debugf(
+                        "cannot record the pause in etcd %s reason=%s", identity, e.getMessage());
             }
         }
     }
@@ -97,7 +100,7 @@ final class PoolReporter implements AutoCloseable {
         Instant at = now();
         afterwards.execute(
                 () -> {
-                    LOG.infof("resumed %s reason=%s", identity, reason);
+                    LOG.infof("pool resumed %s reason=%s", identity, reason);
                     ports.events()
                             .accept(
                                     new PoolResumed(
@@ -128,7 +131,9 @@ final class PoolReporter implements AutoCloseable {
                         recordedTarget = target;
                         announce(target, took, at, first);
                     } catch (StoreUnavailable e) {
-                        LOG.debugf("not recorded %s reason=%s", identity, e.getMessage());
+                        LOG.debugf(
+                                "cannot record the applied epoch in etcd %s reason=%s",
+                                identity, e.getMessage());
                         announce(target, took, at, true);
                     } finally {
                         recording.set(false);
@@ -142,7 +147,7 @@ final class PoolReporter implements AutoCloseable {
         }
         announced = target.epoch();
         LOG.infof(
-                "applied %s epoch=%s target=%s tookMillis=%s",
+                "pool routing applied %s epoch=%s target=%s tookMillis=%s",
                 identity, target.epoch(), target.endpoint(), millis(took));
         if (first) {
             ports.events()
@@ -163,7 +168,7 @@ final class PoolReporter implements AutoCloseable {
         afterwards.execute(
                 () -> {
                     LOG.warnf(
-                            "drifted %s epoch=%s expected=%s found=%s",
+                            "pool configuration drifted %s epoch=%s expected=%s found=%s",
                             identity, epoch, expected, found);
                     ports.events()
                             .accept(
@@ -190,7 +195,9 @@ final class PoolReporter implements AutoCloseable {
         Instant at = now();
         afterwards.execute(
                 () -> {
-                    LOG.warnf("failed %s epoch=%s reason=%s", identity, epoch, reason);
+                    LOG.warnf(
+                            "pool reconciliation failed %s epoch=%s reason=%s",
+                            identity, epoch, reason);
                     ports.events()
                             .accept(
                                     new PoolFailed(

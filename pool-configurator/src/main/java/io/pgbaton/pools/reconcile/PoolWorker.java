@@ -176,7 +176,7 @@ public final class PoolWorker implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException e) {
-                LOG.errorf(e, "round failed %s", identity);
+                LOG.errorf(e, "unexpected error while reconciling the pool %s", identity);
                 pause = RETRY;
             }
         }
@@ -266,8 +266,8 @@ public final class PoolWorker implements AutoCloseable {
 
     private static String why(PoolState current) {
         return current instanceof PoolState.Outlasted
-                ? "the suspicion outlasted the bound of a pause"
-                : "nothing speaks against the primary any more";
+                ? "the primary is still suspected, but the pause reached its time limit (pgbaton.pause.bound)"
+                : "the primary is no longer suspected, and no failover or switchover is in progress";
     }
 
     private Duration untilNextLook(Instant now) {
@@ -289,7 +289,9 @@ public final class PoolWorker implements AutoCloseable {
                 reporter.recorded(recorded);
                 seen = recorded;
             } catch (StoreUnavailable e) {
-                LOG.debugf("record not read %s reason=%s", identity, e.getMessage());
+                LOG.debugf(
+                        "cannot read the applied epoch from etcd %s reason=%s",
+                        identity, e.getMessage());
             }
         }
         return seen != null;

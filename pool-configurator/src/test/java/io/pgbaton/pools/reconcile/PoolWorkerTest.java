@@ -59,7 +59,7 @@ class PoolWorkerTest {
         // Then
         soon(() -> assertThat(fixture.told(PoolFailed.class)).hasSize(1));
         assertThat(pgbouncer.log()).isEmpty();
-        assertThat(worker.status().failure()).contains("below 5");
+        assertThat(worker.status().failure()).contains("lower than epoch 5");
     }
 
     @Test

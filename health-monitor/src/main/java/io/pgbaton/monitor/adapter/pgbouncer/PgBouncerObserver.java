@@ -124,8 +124,8 @@ public final class PgBouncerObserver implements PoolObserver {
         Map<String, String> settings = settings(console.query("SHOW CONFIG", timeout));
         if (shared(settings)) {
             remarks.add(
-                    "other processes answer at its address, too, and are not led; give each one more"
-                            + " in listen_addr, and declare it as a pool");
+                    "other PgBouncer processes share this address and are not managed; add a unique address to each process's"
+                            + " listen_addr, and declare each process as a pool");
         }
         Set<String> full = new HashSet<>();
         for (int row = 0; row < rows.size(); row++) {
@@ -133,7 +133,9 @@ public final class PgBouncerObserver implements PoolObserver {
             String target = endpoint(rows, row, "host");
             if (name == null || !databases.contains(name)) {
                 if (isNode(rows.get(row, "host"), rows.get(row, "port"))) {
-                    remarks.add("%s leads to %s and is not led".formatted(name, target));
+                    remarks.add(
+                            "database entry %s points to %s and is not updated after a failover"
+                                    .formatted(name, target));
                 }
                 continue;
             }
@@ -201,7 +203,7 @@ public final class PgBouncerObserver implements PoolObserver {
                         ProbeOutcome.SILENT,
                         false,
                         Duration.ofSeconds(seconds).toMillis(),
-                        "clients of %s wait for %s, and no server lets PgBouncer in: see its log"
+                        "clients of role %s are waiting for database %s because PgBouncer cannot log in to any server; see its log"
                                 .formatted(rows.get(row, "user"), rows.get(row, "database")));
             }
         }

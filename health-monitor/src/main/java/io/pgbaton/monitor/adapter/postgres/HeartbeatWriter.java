@@ -102,7 +102,10 @@ public final class HeartbeatWriter implements AutoCloseable {
         } catch (NodeException e) {
             if (LOCKED.equals(e.sqlState()) && open.query(ANY_LEFTOVER, timeout).isTrue()) {
                 throw new NodeException(
-                        Kind.SILENT, null, connected + ": an earlier heartbeat still hangs", e);
+                        Kind.SILENT,
+                        null,
+                        connected + ": an earlier heartbeat is still waiting to commit",
+                        e);
             }
             throw e;
         }

@@ -93,7 +93,9 @@ public final class NodeObserver implements AutoCloseable {
             }
         }
         return ProbeResult.of(
-                last == null ? new NodeException(Kind.BROKEN, null, address + " broke off") : last);
+                last == null
+                        ? new NodeException(Kind.BROKEN, null, address + " closed the connection")
+                        : last);
     }
 
     private NodeState ask(Session to, Duration timeout) throws NodeException {

@@ -146,7 +146,7 @@ final class NodeStateReader {
         try {
             return Json.mapper().readTree(value == null ? "" : value);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("column " + column + " is no JSON: " + value, e);
+            throw new IllegalStateException("column " + column + " is not valid JSON: " + value, e);
         }
     }
 }

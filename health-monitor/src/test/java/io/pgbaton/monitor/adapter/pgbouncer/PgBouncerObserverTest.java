@@ -53,8 +53,8 @@ class PgBouncerObserverTest {
         assertThat(seen.remarks())
                 .containsExactly(
                         "orders is disabled",
-                        "logins leads to DB1.example:5432 and is not led",
-                        "both leads to 10.0.0.9,10.0.0.1:5432 and is not led");
+                        "database entry logins points to DB1.example:5432 and is not updated after a failover",
+                        "database entry both points to 10.0.0.9,10.0.0.1:5432 and is not updated after a failover");
     }
 
     /**
@@ -67,7 +67,8 @@ class PgBouncerObserverTest {
 
         // Then
         assertThat(seen.remarks())
-                .contains("here leads to /var/run/postgresql:5432 and is not led");
+                .contains(
+                        "database entry here points to /var/run/postgresql:5432 and is not updated after a failover");
     }
 
     /**
@@ -83,7 +84,8 @@ class PgBouncerObserverTest {
         PoolObserved seen = observer("10.0.0.21", new Console(peer, addresses)).look("c", "a");
 
         // Then
-        assertThat(String.valueOf(seen.remarks()).contains("other processes")).isEqualTo(told);
+        assertThat(String.valueOf(seen.remarks()).contains("other PgBouncer processes"))
+                .isEqualTo(told);
     }
 
     /**
@@ -104,7 +106,8 @@ class PgBouncerObserverTest {
         assertThat(logins != null).isEqualTo(told);
         if (logins != null) {
             assertThat(logins.ageMillis()).isEqualTo(7000);
-            assertThat(logins.detail()).startsWith("clients of app wait for orders");
+            assertThat(logins.detail())
+                    .startsWith("clients of role app are waiting for database orders");
         }
     }
 

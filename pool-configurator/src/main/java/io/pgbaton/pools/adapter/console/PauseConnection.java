@@ -122,7 +122,7 @@ final class PauseConnection {
                 open.query("SHOW VERSION", PgBouncerConsole.STATEMENT);
             }
         } catch (NodeException e) {
-            LOG.debugf("pause line is down reason=%s", e.getMessage());
+            LOG.debugf("PgBouncer console connection for PAUSE is down reason=%s", e.getMessage());
         } finally {
             warmed();
         }

@@ -130,7 +130,7 @@ public final class PgBouncerConsole implements Console {
         try {
             CompletableFuture.allOf(answers).get(wait.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            LOG.debugf("pause waits for running transactions console=%s", address);
+            LOG.debugf("PAUSE is waiting for running transactions console=%s", address);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof NodeException n
                     ? failure(n)
@@ -154,7 +154,7 @@ public final class PgBouncerConsole implements Console {
             Rows servers = one.query("SHOW SERVERS", STATEMENT);
             return ConsoleAnswers.quiet(databases, paused, pools, servers);
         } catch (NodeException e) {
-            LOG.debugf("not seen whether transactions run console=%s reason=%s", address, e);
+            LOG.debugf("cannot check for running transactions console=%s reason=%s", address, e);
             return false;
         }
     }
@@ -187,7 +187,7 @@ public final class PgBouncerConsole implements Console {
             if (e.kind() != NodeException.Kind.SQL) {
                 throw failure(e);
             }
-            LOG.debugf("client is gone console=%s client=%s", address, client);
+            LOG.debugf("client has already disconnected console=%s client=%s", address, client);
         }
     }
 
@@ -207,7 +207,9 @@ public final class PgBouncerConsole implements Console {
     private void leaveIfEnding(Session kept) {
         try {
             if (dialer.refused()) {
-                LOG.infof("PgBouncer takes no new connections, console left console=%s", address);
+                LOG.infof(
+                        "PgBouncer refuses new connections and may be shutting down, disconnecting from its console console=%s",
+                        address);
                 kept.abort();
             }
         } finally {
@@ -249,10 +251,10 @@ public final class PgBouncerConsole implements Console {
         String version = String.valueOf(fresh.query("SHOW VERSION", STATEMENT).single());
         if (!versionTold) {
             versionTold = true;
-            LOG.infof("console opened console=%s version=%s", address, version);
+            LOG.infof("connected to the PgBouncer console console=%s version=%s", address, version);
             if (ConsoleAnswers.vulnerable(version)) {
                 LOG.warnf(
-                        "any console user of %s can kill clients (CVE-2026-6667); update to 1.25.2"
+                        "any console user of %s can kill clients (CVE-2026-6667); upgrade to 1.25.2"
                                 + " console=%s",
                         version, address);
             }
@@ -276,7 +278,7 @@ public final class PgBouncerConsole implements Console {
                         ? new NodeException(
                                 NodeException.Kind.REJECTED,
                                 e.sqlState(),
-                                "%s may look only; add it to admin_users of pgbouncer.ini, and reload"
+                                "%s has read-only access to the console; add it to admin_users in pgbouncer.ini, and reload PgBouncer"
                                         .formatted(dialer.login().role().user()),
                                 e)
                         : e;
@@ -296,6 +298,6 @@ public final class PgBouncerConsole implements Console {
     }
 
     private ConsoleFailure failure(NodeException e) {
-        return new ConsoleFailure("console of " + address + ": " + e.getMessage(), e);
+        return new ConsoleFailure("PgBouncer console of " + address + ": " + e.getMessage(), e);
     }
 }

@@ -137,7 +137,7 @@ public final class DiskFragment implements FragmentFile {
     private IOException explained(String verb, IOException e) {
         String reason = e instanceof FileSystemException f ? f.getReason() : e.getMessage();
         return new IOException(
-                "cannot %s the fragment %s (%s); the old one stays. Make room, or let this service's user write in %s"
+                "cannot %s the include file %s (%s); the old file is unchanged. Free disk space, or give this service's user write access to %s"
                         .formatted(
                                 verb,
                                 file,

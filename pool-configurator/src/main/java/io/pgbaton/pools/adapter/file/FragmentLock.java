@@ -34,9 +34,9 @@ record FragmentLock(FileChannel channel) implements AutoCloseable {
             while (!locked(channel)) {
                 if (System.nanoTime() > end) {
                     throw new IOException(
-                            "another process holds "
+                            "timed out waiting for another process to release the lock "
                                     + path
-                                    + " and does not go on; is a configurator frozen?");
+                                    + "; check whether a pool-configurator is frozen");
                 }
                 Thread.sleep(1);
             }

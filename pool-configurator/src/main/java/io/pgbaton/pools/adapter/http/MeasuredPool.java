@@ -20,24 +20,26 @@ public final class MeasuredPool implements PoolMeter {
         Tags tags = Tags.of("cluster", identity.cluster(), "pool", identity.pool());
         turns =
                 Timer.builder("pgbaton.pool.turn")
-                        .description("From a new topology to clients being let in there")
+                        .description(
+                                "Time from a new topology until clients are routed to the new primary")
                         .tags(tags)
                         .publishPercentiles(0.5, 0.99)
                         .register(registry);
         pauses =
                 Timer.builder("pgbaton.pool.pause")
-                        .description("From a suspicion to all databases queueing")
+                        .description(
+                                "Time from a suspected primary failure until all databases of the pool are paused")
                         .tags(tags)
                         .publishPercentiles(0.5, 0.99)
                         .register(registry);
         failures =
                 Counter.builder("pgbaton.pool.failures")
-                        .description("Tries that failed")
+                        .description("Failed attempts to bring the pool to its declared state")
                         .tags(tags)
                         .register(registry);
         drifts =
                 Counter.builder("pgbaton.pool.drifts")
-                        .description("Times the pool was found other than declared")
+                        .description("Checks that found the pool different from its declared state")
                         .tags(tags)
                         .register(registry);
     }

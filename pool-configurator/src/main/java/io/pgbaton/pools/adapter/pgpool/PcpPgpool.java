@@ -84,12 +84,14 @@ public final class PcpPgpool implements Pgpool {
         PgpoolSettings settings = ask(Pcp::settings);
         for (String advice : settings.advice()) {
             if (advised.add(advice)) {
-                LOG.warnf("pgpool should be set otherwise pcp=%s advice=%s", pcp, advice);
+                LOG.warnf(
+                        "pgpool.conf has a setting that should be changed pcp=%s advice=%s",
+                        pcp, advice);
             }
         }
         Optional<String> obstacle = settings.obstacle();
         if (obstacle.isPresent()) {
-            throw new ConsoleFailure(pcp + " is not led: " + obstacle.get(), null);
+            throw new ConsoleFailure(pcp + " cannot be managed: " + obstacle.get(), null);
         }
         rash = settings.rash();
         watchdog = settings.watchdog();

@@ -63,7 +63,7 @@ public final class SessionThroughPgpool {
             tellVersion(session);
             return reached;
         } catch (NodeException e) {
-            throw new ConsoleFailure("through pgpool " + e.getMessage(), e);
+            throw new ConsoleFailure("query through pgpool failed: " + e.getMessage(), e);
         } finally {
             session.close();
         }
@@ -107,10 +107,10 @@ public final class SessionThroughPgpool {
         } catch (NodeException e) {
             String cure =
                     e.kind() == NodeException.Kind.REJECTED
-                            ? "; are %s in its pool_passwd and the network in its pool_hba.conf?"
+                            ? "; check that %s is in pgpool's pool_passwd, and that pool_hba.conf allows this host"
                                     .formatted(login.role().user())
                             : "";
-            throw new ConsoleFailure("no session through pgpool: " + e.getMessage() + cure, e);
+            throw new ConsoleFailure("cannot connect through pgpool: " + e.getMessage() + cure, e);
         }
     }
 
@@ -137,7 +137,7 @@ public final class SessionThroughPgpool {
         }
         versionTold = true;
         String version = String.valueOf(session.query("SHOW pool_version", STATEMENT).single());
-        LOG.infof("pgpool answers pool=%s version=%s", address, version);
+        LOG.infof("connected to pgpool pool=%s version=%s", address, version);
         PgpoolVersion.advice(version)
                 .ifPresent(advice -> LOG.warnf("%s pool=%s version=%s", advice, address, version));
     }

@@ -27,7 +27,8 @@ class PgBouncerConsoleTest {
 
         // When, Then
         assertThatThrownBy(console::databases)
-                .hasMessageContaining("pgbaton may look only; add it to admin_users");
+                .hasMessageContaining(
+                        "pgbaton has read-only access to the console; add it to admin_users");
     }
 
     @Test

@@ -102,7 +102,7 @@ class DiskFragmentTest {
                 // Then
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(file.toString())
-                .hasMessageContaining("Make room, or let this service's user write");
+                .hasMessageContaining("Free disk space, or give this service's user write access");
         assertThat(disk.read()).isEqualTo(fragment(1).text());
     }
 
