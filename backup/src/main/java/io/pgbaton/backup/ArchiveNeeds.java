@@ -47,7 +47,7 @@ public final class ArchiveNeeds {
                 of(session.query(SETTINGS, timeout), program)
                         .forEach(need -> needs.add(node.name() + ": " + need));
             } catch (NodeException e) {
-                needs.add(node.name() + ": was not looked at, " + e.getMessage());
+                needs.add(node.name() + ": cannot check the archiving settings: " + e.getMessage());
             }
         }
         return needs;
@@ -70,7 +70,7 @@ public final class ArchiveNeeds {
                 throw new BackupTrouble(hindrance);
             }
         } catch (NodeException e) {
-            throw new BackupTrouble("the primary cannot be asked: " + e.getMessage(), e);
+            throw new BackupTrouble("cannot query the primary: " + e.getMessage(), e);
         }
     }
 
@@ -85,12 +85,12 @@ public final class ArchiveNeeds {
             throws NodeException {
         Rows settings = session.query(SETTINGS, timeout);
         if (off(settings)) {
-            return mode(settings, " at " + primary, restart);
+            return mode(settings, " on " + primary, restart);
         }
         String program = program(spec);
         return runs(settings, program)
                 ? null
-                : "archive_command at %s does not run %s by way of pgbaton-archive; set it (docs/backups.md)"
+                : "archive_command on %s does not run %s through pgbaton-archive; correct it (docs/backups.md)"
                         .formatted(primary, program);
     }
 
@@ -105,16 +105,17 @@ public final class ArchiveNeeds {
             needs.add(
                     "archive_command does not run "
                             + program
-                            + " by way of pgbaton-archive, without which two nodes could archive"
-                            + " at once");
+                            + " through pgbaton-archive, which prevents two nodes from archiving"
+                            + " at the same time");
         }
         if (is(settings, "keeps")) {
             needs.add(
-                    "wal_keep_size is 0, so a new primary could not send what a dead one still owed the"
-                            + " archive; set some hundred MB");
+                    "wal_keep_size is 0, so a new primary could not archive the WAL that a failed primary had not archived yet;"
+                            + " set it to a few hundred MB");
         }
         if (!is(settings, "granted")) {
-            needs.add("the control role lacks the grants of backups (docs/privileges.md)");
+            needs.add(
+                    "the control role lacks the privileges needed for backups (docs/privileges.md)");
         }
         return needs;
     }
@@ -126,8 +127,8 @@ public final class ArchiveNeeds {
     /** Returns instructions for enabling {@code archive_mode}. */
     private static String mode(Rows settings, String where, String restart) {
         return (is(settings, "waits")
-                        ? "archive_mode waits for a restart" + where + ": "
-                        : "archive_mode is not on" + where + "; set it, then: ")
+                        ? "a change of archive_mode requires a restart" + where + ": "
+                        : "archive_mode is not enabled" + where + "; set it, then: ")
                 + restart;
     }
 

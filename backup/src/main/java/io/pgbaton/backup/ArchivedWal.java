@@ -71,7 +71,7 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
                 : Optional.of(
                         "WAL segment "
                                 + last
-                                + " is damaged in the repository, which has later ones up to "
+                                + " is damaged in the repository, which has later segments up to "
                                 + name(files.lastKey()));
     }
 
@@ -84,8 +84,10 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
     public String missing(String segment) {
         return "WAL segment "
                 + segment
-                + " is missing in the repository"
-                + (files.isEmpty() ? "" : ", which has later ones up to " + name(files.lastKey()));
+                + " is missing from the repository"
+                + (files.isEmpty()
+                        ? ""
+                        : ", which has later segments up to " + name(files.lastKey()));
     }
 
     /** Returns the files from a WAL position onward, by segment name. */

@@ -68,7 +68,7 @@ public final class CopyFolder implements AutoCloseable {
             return new CopyFolder(folder, mark);
         } catch (IOException e) {
             throw new BackupTrouble(
-                    "cannot make a folder for the copy in "
+                    "cannot create a directory for the restore drill in "
                             + parent
                             + " (pgbaton.drill.folder): "
                             + e.getMessage(),
@@ -132,7 +132,11 @@ public final class CopyFolder implements AutoCloseable {
         }
         if (Files.exists(folder)) {
             throw new BackupTrouble(
-                    "cannot remove " + folder + ": " + ended.output().strip() + "; remove it");
+                    "cannot remove "
+                            + folder
+                            + ": "
+                            + ended.output().strip()
+                            + "; remove it manually");
         }
     }
 }

@@ -60,7 +60,7 @@ public final class CopyOwner {
             take(folder);
             return folder;
         } catch (IOException e) {
-            throw new BackupTrouble("cannot make the folder " + folder + ": " + e.getMessage(), e);
+            throw new BackupTrouble("cannot create directory " + folder + ": " + e.getMessage(), e);
         }
     }
 

@@ -82,7 +82,7 @@ public final class CopyPages {
 
     private static BackupTrouble damaged(Restored copy, String what) {
         return new BackupTrouble(
-                "%s can be restored, and is damaged: %s; take a backup of another node: pgbaton switchover; pgbaton backup now"
+                "backup %s was restored, but is damaged: %s; take a backup of another node: pgbaton switchover; pgbaton backup now"
                         .formatted(copy.backup(), what));
     }
 
@@ -91,6 +91,6 @@ public final class CopyPages {
         return output.lines()
                 .findFirst()
                 .map(line -> line.replaceFirst("^pg_\\w+: (error: )?", ""))
-                .orElse("no word of which");
+                .orElse("the check failed without a message");
     }
 }

@@ -32,7 +32,7 @@ record CopyPlace(Path data) {
      */
     private static final String BESIDE = "pgsql_tmp";
 
-    private static final String ANOTHER = "; name another folder";
+    private static final String ANOTHER = "; choose another directory";
 
     /** Resolves a path as the kernel does, following symbolic links before each {@code ..}. */
     static Path real(Path path) {
@@ -61,7 +61,8 @@ record CopyPlace(Path data) {
     boolean free() {
         if (data.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST) {
             throw new BackupTrouble(
-                    data + " is too long a path for the copy's socket; name a shorter one");
+                    data
+                            + " is too long a path for the restored copy's Unix socket; choose a shorter one");
         }
         requireNoServer();
         boolean unpacking = Files.exists(tablespaces().resolve(UNPACKING));
@@ -119,8 +120,8 @@ record CopyPlace(Path data) {
         if (Files.exists(data.resolve("postmaster.pid"))) {
             throw new BackupTrouble(
                     data
-                            + " has a postmaster.pid: stop the server there, remove that file if none"
-                            + " runs, or name another folder");
+                            + " contains postmaster.pid: stop the server there, remove the file if no server"
+                            + " is running, or choose another directory");
         }
         boolean beside = String.valueOf(data.getFileName()).startsWith(BESIDE);
         for (Path above = data.getParent(); above != null && !beside; above = above.getParent()) {
@@ -132,8 +133,7 @@ record CopyPlace(Path data) {
 
     private static void requireEmpty(Path folder) {
         if (Files.exists(folder) && !contents(folder).isEmpty()) {
-            throw new BackupTrouble(
-                    folder + " is not empty; name a folder that is, or that does not exist");
+            throw new BackupTrouble(folder + " is not empty; choose an empty or new directory");
         }
     }
 
@@ -160,7 +160,7 @@ record CopyPlace(Path data) {
     private static void refuse(Path foreign) {
         throw new BackupTrouble(
                 foreign
-                        + " was not put there by pgbaton restore, and would be lost; move it, or name another folder");
+                        + " was not created by pgbaton restore and would be lost; move it, or choose another directory");
     }
 
     /**
@@ -181,9 +181,9 @@ record CopyPlace(Path data) {
                                 link -> {
                                     throw new BackupTrouble(
                                             link
-                                                    + " leads out of the copy, to "
+                                                    + " is a symbolic link that points outside the restored copy, to "
                                                     + end(link)
-                                                    + "; remove the link, or name another folder");
+                                                    + "; remove the link, or choose another directory");
                                 });
             } catch (IOException e) {
                 throw new BackupTrouble("cannot read " + folder + ": " + e.getMessage(), e);
@@ -204,7 +204,7 @@ record CopyPlace(Path data) {
                 return path;
             }
         } catch (IOException e) {
-            throw new BackupTrouble("cannot follow " + path + ": " + e.getMessage(), e);
+            throw new BackupTrouble("cannot resolve " + path + ": " + e.getMessage(), e);
         }
     }
 
@@ -212,7 +212,7 @@ record CopyPlace(Path data) {
         try (Stream<Path> files = Files.list(folder)) {
             return files.toList();
         } catch (IOException e) {
-            throw new BackupTrouble(folder + " is no folder that can be read" + ANOTHER, e);
+            throw new BackupTrouble(folder + " is not a readable directory" + ANOTHER, e);
         }
     }
 }

@@ -87,7 +87,12 @@ public final class CopyServer implements AutoCloseable {
         try {
             return new CopyServer(data, programs, builder.start());
         } catch (IOException e) {
-            throw new BackupTrouble("cannot open the copy in " + data + ": " + e.getMessage(), e);
+            throw new BackupTrouble(
+                    "cannot start PostgreSQL on the restored copy in "
+                            + data
+                            + ": "
+                            + e.getMessage(),
+                    e);
         }
     }
 
@@ -108,7 +113,7 @@ public final class CopyServer implements AutoCloseable {
                 return answer.get();
             }
             if (!runs() || Thread.currentThread().isInterrupted()) {
-                throw new BackupTrouble("the copy does not open: " + lastWords());
+                throw new BackupTrouble("the restored copy failed to start: " + lastWords());
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
@@ -206,9 +211,9 @@ public final class CopyServer implements AutoCloseable {
                     .filter(line -> line.contains("FATAL:") || line.contains("PANIC:"))
                     .reduce((first, last) -> first)
                     .map(line -> line.replaceFirst(".*(FATAL|PANIC):\\s*", ""))
-                    .orElseGet(() -> lines.isEmpty() ? "it said nothing" : lines.getLast());
+                    .orElseGet(() -> lines.isEmpty() ? "the server log is empty" : lines.getLast());
         } catch (IOException e) {
-            return "its log " + data.resolve(LOG) + " cannot be read";
+            return "the server log " + data.resolve(LOG) + " cannot be read";
         }
     }
 

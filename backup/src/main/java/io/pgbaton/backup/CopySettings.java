@@ -21,8 +21,8 @@ final class CopySettings {
 
     private static final String OWN =
             """
-            # Written by pgbaton restore: a copy that reaches nothing and nobody. What the cluster had here is in
-            # postgresql.conf.cluster, and so with the other files.
+            # Written by pgbaton restore, to isolate this copy from the cluster. The original settings are in
+            # postgresql.conf.cluster; the other configuration files have the same suffix.
             listen_addresses = ''
             unix_socket_directories = '%s'
             archive_mode = off

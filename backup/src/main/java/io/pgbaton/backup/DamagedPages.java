@@ -15,12 +15,12 @@ public final class DamagedPages extends BackupTrouble {
         this(
                 what,
                 node,
-                "Move the primary and take a backup there: pgbaton switchover; pgbaton backup now. Then give %s new data");
+                "Switch over and back up the new primary: pgbaton switchover; pgbaton backup now. Then re-clone %s");
     }
 
     private DamagedPages(String what, String node, String advice) {
         super(
-                "%s: a disk or the memory of %s is faulty. %s (docs/backups.md)"
+                "%s: %s has a faulty disk or faulty memory. %s (docs/backups.md)"
                         .formatted(what, node, advice.formatted(node)));
     }
 
@@ -30,8 +30,6 @@ public final class DamagedPages extends BackupTrouble {
      */
     public static DamagedPages ofStandby(String what, String node) {
         return new DamagedPages(
-                what,
-                node,
-                "Take a backup of the primary: pgbaton backup now. Then give %s new data");
+                what, node, "Take a backup of the primary: pgbaton backup now. Then re-clone %s");
     }
 }

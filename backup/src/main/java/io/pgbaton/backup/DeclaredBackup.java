@@ -28,13 +28,17 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
                 DeclaredFile.of(store, cluster)
                         .read()
                         .orElseThrow(
-                                () -> new BackupTrouble("cluster " + cluster + " has no file"));
+                                () ->
+                                        new BackupTrouble(
+                                                "no cluster file has been applied for cluster "
+                                                        + cluster
+                                                        + "; run pgbaton apply"));
         Backup backup = spec.backup();
         if (backup == null) {
             throw new BackupTrouble(
-                    "the file of cluster "
+                    "backups are not configured for cluster "
                             + cluster
-                            + " declares no backups; add spec.backup, then: pgbaton apply (docs/backups.md)");
+                            + "; add spec.backup to the cluster file, then run pgbaton apply (docs/backups.md)");
         }
         return new DeclaredBackup(spec, backup);
     }

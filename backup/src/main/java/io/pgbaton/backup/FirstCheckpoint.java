@@ -51,23 +51,23 @@ public final class FirstCheckpoint {
             }
             boolean granted = "t".equals(state.get(0, "granted"));
             progress.accept(
-                    "waits for the first checkpoint of "
+                    "waiting for the first checkpoint after the promotion of "
                             + node
                             + (granted
                                     ? ""
-                                    : "; it would come at once with: grant pg_checkpoint to "
+                                    : "; to avoid this wait, run: grant pg_checkpoint to "
                                             + spec.credentials().control().user()));
             if (granted) {
                 request(dialer, spec, node, timeout);
             }
             while (!done(session.query(STATE, timeout), timeline)) {
                 if (Thread.currentThread().isInterrupted()) {
-                    throw new BackupTrouble("the backup was ended: it is not to go on");
+                    throw new BackupTrouble("the backup was interrupted");
                 }
                 LockSupport.parkNanos(LOOK_NANOS);
             }
         } catch (NodeException e) {
-            throw new BackupTrouble("the primary cannot be asked: " + e.getMessage(), e);
+            throw new BackupTrouble("cannot query the primary: " + e.getMessage(), e);
         }
     }
 

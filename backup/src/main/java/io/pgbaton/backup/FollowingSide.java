@@ -51,7 +51,8 @@ public final class FollowingSide {
             }
             permit.write(ArchivePermit.of(promised, timeline));
         } catch (NodeException e) {
-            throw new BackupTrouble(primary + " cannot be let archive: " + e.getMessage(), e);
+            throw new BackupTrouble(
+                    primary + " could not be permitted to archive WAL: " + e.getMessage(), e);
         }
     }
 

@@ -29,7 +29,7 @@ final class HalfDropped extends BackupTrouble {
     private final Instant newest;
 
     private HalfDropped(Set<String> databases, Instant newest) {
-        super("being dropped at that moment: " + String.join(", ", databases));
+        super("the recovery target falls within DROP DATABASE of " + String.join(", ", databases));
         this.databases = databases;
         this.newest = newest;
     }

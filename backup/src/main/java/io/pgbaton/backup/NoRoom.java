@@ -10,7 +10,7 @@ public final class NoRoom extends BackupTrouble {
 
     NoRoom(Path data, long free, long size) {
         super(
-                "%s has %d MB free, and the copy takes %d MB; name a folder with more room"
+                "%s has %d MB free, but the restored copy needs %d MB; choose a directory with more free space"
                         .formatted(data, free >> MEGABYTE, size >> MEGABYTE));
     }
 }

@@ -102,7 +102,7 @@ final class PgBackRest implements BackupTool {
     public List<BackupTool> repositories() {
         List<Integer> keys =
                 PgBackRestOutput.repositories(
-                        good("the list of repositories", List.of(JSON, "info")));
+                        good("listing the repositories", List.of(JSON, "info")));
         return keys.stream()
                 .<BackupTool>map(
                         each -> new PgBackRest(backup, each, keys.size() == 1 ? "" : "repo" + each))
@@ -127,23 +127,23 @@ final class PgBackRest implements BackupTool {
             throw new BackupTrouble(
                     "this host has "
                             + (ended.good() ? ended.output().strip() : "no pgBackRest")
-                            + "; PostgreSQL 17 needs 2."
+                            + "; PostgreSQL 17 needs pgBackRest 2."
                             + OLDEST
-                            + " or later: install it here and on the nodes");
+                            + " or later: install it on this host and on the nodes");
         }
         RepositoryFile.require(backup);
     }
 
     @Override
     public List<TakenBackup> list() {
-        return PgBackRestOutput.backups(good("the list of backups", List.of(JSON, "info")));
+        return PgBackRestOutput.backups(good("listing the backups", List.of(JSON, "info")));
     }
 
     @Override
     public SortedMap<String, String> segments() {
         return PgBackRestOutput.segments(
                 good(
-                        "the list of WAL",
+                        "listing the archived WAL",
                         List.of("--recurse", JSON, "repo-ls", "archive/" + backup.stanza())));
     }
 
@@ -158,7 +158,7 @@ final class PgBackRest implements BackupTool {
     public void prepare(PrimaryServer primary) {
         TURNS.make(
                 backup.stanza(),
-                () -> good("the repository's stanza", words(primary, "stanza-create")));
+                () -> good("creating the pgBackRest stanza", words(primary, "stanza-create")));
     }
 
     @Override
@@ -171,7 +171,7 @@ final class PgBackRest implements BackupTool {
         if (OF_ANOTHER.matcher(ended.output()).find() && list().isEmpty()) {
             ended = run(words(primary, "stanza-upgrade"), Program.Limit.ANSWER);
         }
-        requireGood("the repository's stanza", ended);
+        requireGood("creating the pgBackRest stanza", ended);
     }
 
     /**
@@ -226,7 +226,7 @@ final class PgBackRest implements BackupTool {
         } catch (IOException | IllegalArgumentException e) {
             throw new StandbyTrouble(
                     standby.node(),
-                    "no pgBackRest server answers at port " + port + " of " + standby.host());
+                    "no pgBackRest server is reachable on port " + port + " of " + standby.host());
         }
     }
 
@@ -240,7 +240,7 @@ final class PgBackRest implements BackupTool {
      * {@code --delta}, pgBackRest compares checksums instead.
      */
     private boolean timesTell() {
-        return PgBackRestOutput.ofPrimary(good("the list of backups", List.of(JSON, "info")));
+        return PgBackRestOutput.ofPrimary(good("listing the backups", List.of(JSON, "info")));
     }
 
     @Override
@@ -256,7 +256,7 @@ final class PgBackRest implements BackupTool {
                 backup.stanza(),
                 () ->
                         good(
-                                "removing what is older than " + oldest.label(),
+                                "expiring the backups older than " + oldest.label(),
                                 words,
                                 Program.Limit.WORK));
     }
@@ -273,7 +273,7 @@ final class PgBackRest implements BackupTool {
 
     private String description(TakenBackup backup) {
         return good(
-                "the description of " + backup.label(),
+                "reading the metadata of backup " + backup.label(),
                 List.of(JSON, "--set=" + backup.label(), "info"));
     }
 
@@ -304,7 +304,7 @@ final class PgBackRest implements BackupTool {
             throw new DamagedFile(file);
         }
         if (!ended.good()) {
-            throw PgBackRestTrouble.of(file + " in the repository", repository, ended);
+            throw PgBackRestTrouble.of("fetching " + file, repository, ended);
         }
         return true;
     }

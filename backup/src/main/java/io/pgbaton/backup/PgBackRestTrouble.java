@@ -49,7 +49,7 @@ final class PgBackRestTrouble {
     static String why(Program.Ended ended, Instant now) {
         Matcher error = ERROR.matcher(ended.output());
         if (!error.find()) {
-            return "pgBackRest ended with " + ended.status();
+            return "pgBackRest exited with status " + ended.status();
         }
         String number = "pgBackRest error " + error.group(1);
         String said = error.group(2);

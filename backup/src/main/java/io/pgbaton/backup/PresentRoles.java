@@ -59,7 +59,10 @@ public record PresentRoles(
         @Nullable String there = secrets.get(role);
         @Nullable String secret = there == null ? own(copy, server, role) : there;
         if (secret == null) {
-            progress.accept("the password of " + role + " is that of then: nobody here knows it");
+            progress.accept(
+                    "role "
+                            + role
+                            + " keeps the password that it had at the recovery target, because its current password is not available on this host");
         }
         List<String> statements = new ArrayList<>();
         statements.add(
@@ -72,7 +75,9 @@ public record PresentRoles(
                                 replication ? " replication" : "",
                                 secret == null ? "" : " password " + Sql.literal(secret)));
         if (!server.tell(copy.superuser(), "postgres", String.join(";\n", statements))) {
-            throw new BackupTrouble("the restored data do not take the role " + role);
+            throw new BackupTrouble(
+                    "the restored data cannot be updated with the current settings of role "
+                            + role);
         }
     }
 

@@ -54,7 +54,7 @@ public record PrimaryLog(
                     archived.get(0, "sent"),
                     tablespaces(archived.get(0, "tablespaces")));
         } catch (NodeException e) {
-            throw new BackupTrouble("the primary cannot be asked: " + e.getMessage(), e);
+            throw new BackupTrouble("cannot query the primary: " + e.getMessage(), e);
         }
     }
 

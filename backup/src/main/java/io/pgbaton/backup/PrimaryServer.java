@@ -44,7 +44,8 @@ public record PrimaryServer(
         try (Session session = dialer.connect(declared.address(), login(spec), timeout)) {
             Rows rows = session.query(PLACES, timeout);
             if ("t".equals(rows.get(0, "standby"))) {
-                throw new BackupTrouble(node + " is a standby by now; it is tried again");
+                throw new BackupTrouble(
+                        node + " is now a standby; the backup must be repeated on the new primary");
             }
             return new PrimaryServer(
                     node,
@@ -55,7 +56,7 @@ public record PrimaryServer(
                     String.valueOf(rows.get(0, "system")),
                     spec.credentials().control());
         } catch (NodeException e) {
-            throw new BackupTrouble("the primary cannot be asked: " + e.getMessage(), e);
+            throw new BackupTrouble("cannot query the primary: " + e.getMessage(), e);
         }
     }
 

@@ -99,20 +99,21 @@ public final class Program {
                 if (idleness.nanos() > limit.time().toNanos()) {
                     end(process);
                     throw new BackupTrouble(
-                            "%s %s for %d minutes, and was ended; look whether the repository and the disks of this host answer"
+                            "%s %s for %d minutes and was terminated; check whether the repository and this host's disks are responding"
                                     .formatted(
                                             name,
-                                            limit.idle() ? "did nothing" : "did not answer",
+                                            limit.idle() ? "was idle" : "did not respond",
                                             limit.time().toMinutes()),
                             e);
                 }
             } catch (ExecutionException e) {
                 throw new BackupTrouble(
-                        name + " says more than " + (MOST >> 20) + " MB, and was ended", e);
+                        name + " printed more than " + (MOST >> 20) + " MB and was terminated", e);
             } catch (InterruptedException e) {
                 end(process);
                 Thread.currentThread().interrupt();
-                throw new BackupTrouble(name + " was ended: it is not to go on", e);
+                throw new BackupTrouble(
+                        name + " was terminated because the operation was interrupted", e);
             }
         }
     }
@@ -127,7 +128,7 @@ public final class Program {
             return process;
         } catch (IOException e) {
             throw new BackupTrouble(
-                    "cannot run " + words.getFirst() + " on this host; install it here", e);
+                    "cannot run " + words.getFirst() + " on this host; install it", e);
         }
     }
 
@@ -149,7 +150,7 @@ public final class Program {
                 output.complete(new String(said, StandardCharsets.UTF_8));
             } else {
                 end(process);
-                output.completeExceptionally(new IOException("too much"));
+                output.completeExceptionally(new IOException("output limit exceeded"));
             }
         } catch (IOException e) {
             // The program was terminated, and the code that terminated it reports why.

@@ -17,8 +17,8 @@ final class RepositoryFile {
         if (!Files.isReadable(backup.repository())) {
             throw new BackupTrouble(
                     backup.repository()
-                            + " (spec.backup.repository) cannot be read on this host; write there where"
-                            + " the repository is, as on the nodes");
+                            + " (spec.backup.repository) cannot be read on this host; install the backup tool's configuration"
+                            + " file there, with the same repository as on the nodes");
         }
     }
 }

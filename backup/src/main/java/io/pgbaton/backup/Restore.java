@@ -136,11 +136,13 @@ public record Restore(
         try {
             return from(tool, data, until, Set.of(), true);
         } catch (HalfDropped within) {
-            progress.accept(within.getMessage() + "; going back by one commit more");
+            progress.accept(within.getMessage() + "; restoring again to one commit earlier");
             try {
                 return from(tool, data, within.before(), within.databases(), true);
             } catch (HalfDropped before) {
-                progress.accept("given up longer ago: " + String.join(", ", before.databases()));
+                progress.accept(
+                        "restoring to the original target, because these databases were already partly dropped before it: "
+                                + String.join(", ", before.databases()));
                 return from(tool, data, until, Set.of(), false);
             }
         }
@@ -171,7 +173,7 @@ public record Restore(
                                     backup.size() >> 20,
                                     backup.sound()
                                             ? ""
-                                            : "; some of its pages are damaged, and there is none without"));
+                                            : "; it has damaged pages, but no intact backup is available"));
             if (!again) {
                 requireRoom(data, backup.size());
             }
@@ -192,7 +194,9 @@ public record Restore(
             again = true;
         }
         throw new BackupTrouble(
-                "no backup can be restored: " + useless + "; take one: pgbaton backup now");
+                "no backup can be restored: "
+                        + useless
+                        + "; take a new backup: pgbaton backup now");
     }
 
     /**
@@ -215,10 +219,16 @@ public record Restore(
      */
     private static String useless(TakenBackup backup, ArchivedWal archived) {
         if (!archived.line().reaches(backup.timeline(), backup.end())) {
-            return backup.label() + " ends past the point where the cluster left its timeline";
+            return backup.label()
+                    + " ends after the point where the cluster switched away from its timeline";
         }
         return archived.missing(backup.start(), backup.end())
-                .map(segment -> backup.label() + " needs " + segment + ", which is missing")
+                .map(
+                        segment ->
+                                backup.label()
+                                        + " needs WAL segment "
+                                        + segment
+                                        + ", which is missing")
                 .orElse("");
     }
 
@@ -235,10 +245,10 @@ public record Restore(
         boolean secluded = CopyServer.secludes();
         if (!secluded && hasTablespaces(data)) {
             throw new BackupTrouble(
-                    "the cluster has tablespaces, and a copy that is opened could reach the original ones:"
-                            + " run this as root");
+                    "the cluster has tablespaces, and without isolation the restored copy could write to the original ones;"
+                            + " run the restore as root");
         }
-        progress.accept("replaying the log of timeline " + timeline);
+        progress.accept("replaying the WAL of timeline " + timeline);
         allowTablespaces(data, secluded);
         Restored restored;
         try (WalSupply supply = new WalSupply(data, tool, archived);
@@ -274,7 +284,8 @@ public record Restore(
             Files.setPosixFilePermissions(
                     links, PosixFilePermissions.fromString(allowed ? "rwx------" : "r-x------"));
         } catch (IOException e) {
-            throw new BackupTrouble("cannot close " + links + ": " + e.getMessage(), e);
+            throw new BackupTrouble(
+                    "cannot change the permissions of " + links + ": " + e.getMessage(), e);
         }
     }
 
@@ -350,7 +361,10 @@ public record Restore(
                                                         segment.substring(0, 8), 16)),
                         tool.list().stream().map(TakenBackup::timeline))
                 .max(Comparator.naturalOrder())
-                .orElseThrow(() -> new BackupTrouble("the repository has nothing of this cluster"));
+                .orElseThrow(
+                        () ->
+                                new BackupTrouble(
+                                        "the repository has no backups or WAL of this cluster"));
     }
 
     /**
@@ -419,7 +433,7 @@ public record Restore(
                 return state.get().split("\t", -1);
             }
             if (Thread.currentThread().isInterrupted()) {
-                throw new BackupTrouble("the restore was ended: it is not to go on");
+                throw new BackupTrouble("the restore was interrupted");
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
@@ -434,8 +448,8 @@ public record Restore(
         }
         return new BackupTrouble(
                 early
-                        ? "the log in the repository ends before that moment; --latest has all there is"
-                        : "the copy does not open: " + words);
+                        ? "the archived WAL ends before the recovery target; use --latest to recover to the end of the archive"
+                        : "the restored copy failed to start: " + words);
     }
 
     private static BackupTrouble ended(CopyServer server, String hole) {
@@ -452,7 +466,7 @@ public record Restore(
      */
     private static String before(Instant newest) {
         Instant last = newest.minus(1, ChronoUnit.MICROS).truncatedTo(ChronoUnit.MILLIS);
-        return "; the last moment before it: pgbaton restore --time " + last;
+        return "; to recover to the latest time before that point: pgbaton restore --time " + last;
     }
 
     private static @Nullable Instant time(String text) {

@@ -36,9 +36,9 @@ public record ServerPrograms(@Nullable Path folder) {
 
     private static ServerPrograms onPath(String major) {
         String missing =
-                "this host has no PostgreSQL "
+                "PostgreSQL "
                         + major
-                        + "; install it, the server's package included";
+                        + " is not installed on this host; install it, including the server package";
         try {
             String said = Program.run(List.of("postgres", "--version")).output();
             if (said.matches("(?s).*\\b" + major + "(\\D.*)?")) {
@@ -54,7 +54,8 @@ public record ServerPrograms(@Nullable Path folder) {
         try {
             return Files.readString(data.resolve("PG_VERSION")).strip();
         } catch (IOException e) {
-            throw new BackupTrouble(data + " has no PG_VERSION: nothing was restored there", e);
+            throw new BackupTrouble(
+                    data + " has no PG_VERSION file, so it is not a restored data directory", e);
         }
     }
 

@@ -69,7 +69,7 @@ public record StandbyServer(String node, String host, int port, String data, Str
             }
             return behind;
         } catch (NodeException e) {
-            throw new BackupTrouble("the primary cannot be asked: " + e.getMessage(), e);
+            throw new BackupTrouble("cannot query the primary: " + e.getMessage(), e);
         }
     }
 

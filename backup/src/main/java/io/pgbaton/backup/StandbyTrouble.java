@@ -14,6 +14,6 @@ public final class StandbyTrouble extends BackupTrouble {
      * @param why the backup tool's error message
      */
     public StandbyTrouble(String node, String why) {
-        super(node + " cannot be copied: " + why);
+        super(node + " cannot be backed up: " + why);
     }
 }

@@ -43,35 +43,35 @@ record StorageTrouble(String advice, String cause) {
             List.of(
                     Sign.of(
                             "unable to verify certificate presented by '([^']+)'.*",
-                            "this host does not trust the certificate of %s; name its authority in"
-                                    + " pgbackrest.conf (repo-storage-ca-file), or renew it if it has"
+                            "this host does not trust the certificate of %s; set its CA in"
+                                    + " pgbackrest.conf (repo-storage-ca-file), or renew the certificate if it has"
                                     + " expired"),
                     Sign.of(
                             "unable to find hostname '([^']+)' in certificate.*",
-                            "the certificate of %1$s is for another name; correct repo-s3-endpoint in"
-                                    + " pgbackrest.conf, or have a certificate made for %1$s"),
+                            "the certificate of %1$s is for another host name; correct repo-s3-endpoint in"
+                                    + " pgbackrest.conf, or issue a certificate for %1$s"),
                     Sign.of(
                             "unable to get address for '([^']+)'.*",
-                            "the name %s is not known to this host; correct it in pgbackrest.conf, or"
-                                    + " look at the name service"),
+                            "cannot resolve the host name %s; correct it in pgbackrest.conf, or"
+                                    + " check DNS"),
                     Sign.of(
                             "(?:unable to connect|timeout connecting|timeout after \\d+ms waiting for \\w+)"
                                     + " (?:to|from) '([^']+)'.*",
-                            "%s does not answer; look whether it runs, and at the network between it"
+                            "%s is unreachable; check that it is running, and check the network between it"
                                     + " and this host"),
                     Sign.of(
                             "\\[ServiceError] (\\[5\\d\\d] .*)",
-                            "the repository's server fails with %s; look whether it has room, and at"
+                            "the repository's server returned %s; check its free space and"
                                     + " its log"),
                     Sign.of(
                             "WAL segment (\\S+) was not archived before the \\d+ms timeout",
-                            "WAL of the primary does not arrive in the repository (%s is missing), and"
-                                    + " PostgreSQL's log there says why; look whether the repository"
-                                    + " is full, and whether pgbackrest.conf there has a valid key"),
+                            "the primary's WAL is not reaching the repository (%s is missing);"
+                                    + " see the primary's server log, and check whether the repository"
+                                    + " is full and whether the primary's pgbackrest.conf has a valid access key"),
                     Sign.of(
                             "unable to find a valid (repository)(?!:)",
-                            "the %s cannot be read; look whether it can be reached, and whether"
-                                    + " pgbackrest.conf has a valid key"));
+                            "the %s cannot be read; check whether it is reachable, and whether"
+                                    + " pgbackrest.conf has a valid access key"));
 
     private static final Pattern REFUSED =
             Pattern.compile("HTTP request failed with (\\d{3})(?: \\(([^)\\v]*)\\))?");
@@ -88,14 +88,14 @@ record StorageTrouble(String advice, String cause) {
     private static final Duration SKEW = Duration.ofMinutes(14);
 
     private static final String KEY =
-            "; put a valid one into pgbackrest.conf (repo-s3-key, repo-s3-key-secret), here and on the"
+            "; set a valid key in pgbackrest.conf (repo-s3-key, repo-s3-key-secret), on this host and on the"
                     + " nodes";
 
     private static final String CLOCK =
-            "finds that the clock of this host is wrong; set it, here and on the nodes";
+            "reports that the clock of this host is wrong; correct the time on this host and on the nodes";
 
     private static final String FULL =
-            "has no room left for the repository; raise the bucket's quota, or keep fewer backups";
+            "has no space left for the repository; raise the bucket's quota, or keep fewer backups";
 
     /**
      * Recognizes a storage problem in a pgBackRest error.
@@ -131,16 +131,17 @@ record StorageTrouble(String advice, String cause) {
     private static String advice(String code, String status, boolean skewed) {
         return switch (code) {
             case "InvalidAccessKeyId" ->
-                    "does not know the key, which was revoked or is for another server" + KEY;
+                    "does not recognize the access key, which was revoked or is for another server"
+                            + KEY;
             case "SignatureDoesNotMatch" ->
-                    "finds that the secret does not belong to the key" + KEY;
+                    "reports that the secret does not match the access key" + KEY;
             case "ExpiredToken", "InvalidToken", "TokenRefreshRequired" ->
-                    "finds that the key has expired" + KEY;
+                    "reports that the access key has expired" + KEY;
             case "RequestTimeTooSkewed" -> CLOCK;
             case "NoSuchBucket" ->
-                    "has no such bucket; make it, or correct repo-s3-bucket in pgbackrest.conf";
+                    "has no such bucket; create it, or correct repo-s3-bucket in pgbackrest.conf";
             case "AccessDenied" ->
-                    "does not let the key into the bucket; let it read, write, list and delete there,"
+                    "denies access to the bucket; grant the access key read, write, list and delete permissions,"
                             + " or correct repo-s3-bucket in pgbackrest.conf";
             case "QuotaExceeded", "XMinioAdminBucketQuotaExceeded", "XMinioStorageFull" -> FULL;
             default ->
@@ -148,11 +149,11 @@ record StorageTrouble(String advice, String cause) {
                         case "400", "401", "403" ->
                                 skewed
                                         ? CLOCK
-                                        : "refuses the key, which has expired, was revoked, is wrong, or"
-                                                + " may not use the bucket"
+                                        : "rejects the access key, which has expired, was revoked, is wrong, or"
+                                                + " has no access to the bucket"
                                                 + KEY;
                         case "507" -> FULL;
-                        default -> "refuses what pgBackRest asks for; look at its log";
+                        default -> "rejected pgBackRest's request; check the server's log";
                     };
         };
     }

@@ -18,8 +18,8 @@ public final class Tablespaces extends BackupTrouble {
 
     public Tablespaces() {
         super(
-                "the cluster has tablespaces, and those cannot be put back in place: restore a copy by"
-                        + " --to, and take from there what is needed");
+                "the cluster has tablespaces, which cannot be restored in place; restore a copy with"
+                        + " --to, and take the data that you need from it");
     }
 
     /** Returns whether a node has user-defined tablespaces, or false if it does not respond. */

@@ -30,7 +30,7 @@ final class UsableBackups {
             throw new NoBackup(
                     (backups.isEmpty()
                                     ? "the repository has no backup of this cluster"
-                                    : "the repository has no full backup of this cluster any more")
+                                    : "the repository no longer has a full backup of this cluster")
                             + "; take one: pgbaton backup now");
         }
         List<TakenBackup> complete =
@@ -40,11 +40,11 @@ final class UsableBackups {
                         .toList();
         if (complete.isEmpty()) {
             throw new NoBackup(
-                    "the oldest backup is of "
+                    "the oldest backup ended at "
                             + newestFirst.getLast().ended()
-                            + "; a restore can lead to any moment since "
+                            + "; the earliest possible recovery target is "
                             + newestFirst.getLast().leadsTo()
-                            + ", not to "
+                            + ", which is later than the requested "
                             + until);
         }
         return complete;

@@ -75,9 +75,9 @@ final class WalG implements BackupTool {
             throw new BackupTrouble(
                     "this host has "
                             + (ended.good() ? ended.output().strip() : "no WAL-G")
-                            + "; install "
+                            + "; install WAL-G "
                             + OLDEST
-                            + " or later here and on the nodes");
+                            + " or later on this host and on the nodes");
         }
         RepositoryFile.require(backup);
     }
@@ -104,7 +104,7 @@ final class WalG implements BackupTool {
         others.remove(primary.system());
         if (!others.isEmpty()) {
             throw new BackupTrouble(
-                    "the repository has backups of another database (system identifier %s, and %s is %s): give this cluster a path of its own in %s"
+                    "the repository has backups of another database (system identifier %s, but %s has %s); configure a separate path for this cluster in %s"
                             .formatted(
                                     String.join(", ", others),
                                     primary.node(),
@@ -135,7 +135,7 @@ final class WalG implements BackupTool {
         String first = WalGOutput.firstSegment(list().getLast());
         if (!segments().containsKey(first)) {
             throw new BackupTrouble(
-                    "the backup is there, and its WAL (%s) is not: archive_command at %s writes to another repository than %s"
+                    "the backup is in the repository, but its WAL (%s) is not: archive_command on %s writes to a different repository than %s"
                             .formatted(first, primary.node(), backup.repository()));
         }
     }
@@ -143,7 +143,7 @@ final class WalG implements BackupTool {
     @Override
     public void removeBefore(TakenBackup oldest) {
         good(
-                "removing what is older than " + oldest.label(),
+                "expiring the backups older than " + oldest.label(),
                 NO_LOGIN,
                 List.of("delete", "before", "FIND_FULL", oldest.label(), "--confirm"),
                 Program.Limit.WORK);
@@ -165,7 +165,7 @@ final class WalG implements BackupTool {
 
     private String description(String label) {
         return good(
-                "the description of " + label,
+                "reading the metadata of backup " + label,
                 NO_LOGIN,
                 List.of("st", "cat", WalGOutput.description(label)));
     }
@@ -195,13 +195,16 @@ final class WalG implements BackupTool {
     }
 
     private String listed() {
-        return good("the list of backups", NO_LOGIN, List.of("backup-list", "--detail", "--json"));
+        return good("listing the backups", NO_LOGIN, List.of("backup-list", "--detail", "--json"));
     }
 
     @Override
     public SortedMap<String, String> segments() {
         return WalGOutput.segments(
-                good("the list of WAL", NO_LOGIN, List.of("st", "ls", "--recursive", WAL)));
+                good(
+                        "listing the archived WAL",
+                        NO_LOGIN,
+                        List.of("st", "ls", "--recursive", WAL)));
     }
 
     @Override
@@ -264,7 +267,11 @@ final class WalG implements BackupTool {
                             Program.Limit.WORK);
             if (!ended.good()) {
                 throw new BackupTrouble(
-                        "cannot empty " + folder + ": " + ended.output().strip() + "; remove it");
+                        "cannot empty "
+                                + folder
+                                + ": "
+                                + ended.output().strip()
+                                + "; remove it manually");
             }
         }
     }
@@ -281,7 +288,7 @@ final class WalG implements BackupTool {
             return false;
         }
         if (!ended.good()) {
-            throw trouble(file + " in the repository", ended);
+            throw trouble("fetching " + file + " from the repository", ended);
         }
         return true;
     }
@@ -321,6 +328,6 @@ final class WalG implements BackupTool {
                         + " failed: "
                         + (error.find()
                                 ? WalGOutput.readable(error.group(1))
-                                : "WAL-G ended with " + ended.status()));
+                                : "WAL-G exited with status " + ended.status()));
     }
 }

@@ -36,7 +36,8 @@ final class WalGOutput {
     static String readable(String error) {
         String line = error.strip().replaceAll("\\s+", " ") + " (WAL-G)";
         return line.contains(ENDED)
-                ? "PostgreSQL ended the copy, and its log says why: if pages are damaged, look after the disk, and take a backup of another node by pgbaton switchover; "
+                ? "PostgreSQL aborted the backup; see its server log for the cause."
+                        + " If pages are damaged, check the disk, run pgbaton switchover, and back up the new primary; "
                         + line
                 : line;
     }
@@ -71,7 +72,10 @@ final class WalGOutput {
                 .filter(line -> line.startsWith("[") || line.startsWith("{"))
                 .findFirst()
                 .map(line -> Json.read(line, JsonNode.class))
-                .orElseThrow(() -> new BackupTrouble("WAL-G's answer is none: " + printed.strip()));
+                .orElseThrow(
+                        () ->
+                                new BackupTrouble(
+                                        "unexpected output from WAL-G: " + printed.strip()));
     }
 
     private static TakenBackup backup(JsonNode backup) {

@@ -88,7 +88,7 @@ final class WalSupply implements AutoCloseable {
             } catch (BackupTrouble e) {
                 trouble = e.getMessage();
             } catch (IOException | UncheckedIOException e) {
-                trouble = "cannot work in " + folder + ": " + e.getMessage();
+                trouble = "cannot provide WAL files in " + folder + ": " + e.getMessage();
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }

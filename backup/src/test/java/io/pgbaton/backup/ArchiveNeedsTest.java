@@ -44,14 +44,14 @@ class ArchiveNeedsTest {
     void shouldSayHowArchivingIsSwitchedOn() {
         assertThatThrownBy(() -> require(ArchivingPrimary.off(false)))
                 .isInstanceOf(BackupTrouble.class)
-                .hasMessage("archive_mode is not on at pg1; set it, then: pgbaton restart");
+                .hasMessage("archive_mode is not enabled on pg1; set it, then: pgbaton restart");
     }
 
     @Test
     void shouldAskForTheRestartThatArchivingWaitsFor() {
         assertThatThrownBy(() -> require(ArchivingPrimary.off(true)))
                 .isInstanceOf(BackupTrouble.class)
-                .hasMessage("archive_mode waits for a restart at pg1: pgbaton restart");
+                .hasMessage("a change of archive_mode requires a restart on pg1: pgbaton restart");
     }
 
     @Test
@@ -83,15 +83,15 @@ class ArchiveNeedsTest {
         // Then
         assertThatThrownBy(() -> ArchiveNeeds.require(silent, SPEC, "pg1", TIMEOUT))
                 .isInstanceOf(BackupTrouble.class)
-                .hasMessage("the primary cannot be asked: no answer");
+                .hasMessage("cannot query the primary: no answer");
     }
 
     private static void assertRefused(String command) {
         assertThatThrownBy(() -> require(ArchivingPrimary.with(command)))
                 .isInstanceOf(BackupTrouble.class)
                 .hasMessage(
-                        "archive_command at pg1 does not run wal-g by way of pgbaton-archive;"
-                                + " set it (docs/backups.md)");
+                        "archive_command on pg1 does not run wal-g through pgbaton-archive;"
+                                + " correct it (docs/backups.md)");
     }
 
     private static void require(ArchivingPrimary primary) {

@@ -50,7 +50,7 @@ class CopyPlaceTest {
         // When / Then
         assertThatThrownBy(place::free)
                 .isInstanceOf(BackupTrouble.class)
-                .hasMessageStartingWith(dump + " was not put there by pgbaton restore");
+                .hasMessageStartingWith(dump + " was not created by pgbaton restore");
     }
 
     @Test
@@ -61,7 +61,7 @@ class CopyPlaceTest {
 
         // When / Then
         assertThatThrownBy(place::free)
-                .hasMessageStartingWith(foreign + " was not put there by pgbaton restore");
+                .hasMessageStartingWith(foreign + " was not created by pgbaton restore");
     }
 
     @Test
@@ -74,7 +74,7 @@ class CopyPlaceTest {
         assertThat(place.free()).isTrue();
         Path foreign = Files.createDirectories(place.tablespaces().resolve("archive"));
         assertThatThrownBy(place::free)
-                .hasMessageStartingWith(foreign + " was not put there by pgbaton restore");
+                .hasMessageStartingWith(foreign + " was not created by pgbaton restore");
     }
 
     @Test
@@ -88,8 +88,11 @@ class CopyPlaceTest {
         // When / Then
         assertThatThrownBy(place::free)
                 .hasMessageStartingWith(
-                        data.resolve("pg_wal") + " leads out of the copy, to " + living);
-        assertThatThrownBy(place::unpacked).hasMessageContaining("leads out of the copy");
+                        data.resolve("pg_wal")
+                                + " is a symbolic link that points outside the restored copy, to "
+                                + living);
+        assertThatThrownBy(place::unpacked)
+                .hasMessageContaining("points outside the restored copy");
     }
 
     /** A moved or duplicated copy still has the marker file, but now belongs to the user. */
@@ -101,7 +104,7 @@ class CopyPlaceTest {
 
         // When / Then
         assertThatThrownBy(() -> new CopyPlace(mine).free())
-                .hasMessageStartingWith(mine + " was not put there by pgbaton restore");
+                .hasMessageStartingWith(mine + " was not created by pgbaton restore");
     }
 
     /**

@@ -54,9 +54,9 @@ class PgBackRestTroubleTest {
             delimiter = '|',
             textBlock =
                     """
-                    InvalidAccessKeyId    | The access key ID you provided does not exist in our records. | does not know the key
-                    SignatureDoesNotMatch | The request signature we calculated does not match the signature you provided. | the secret does not belong to the key
-                    AccessDenied          | Access Denied. | does not let the key into the bucket
+                    InvalidAccessKeyId    | The access key ID you provided does not exist in our records. | does not recognize the access key
+                    SignatureDoesNotMatch | The request signature we calculated does not match the signature you provided. | the secret does not match the access key
+                    AccessDenied          | Access Denied. | denies access to the bucket
                     RequestTimeTooSkewed  | The difference between the request time and the server&#39;s time is too large. | the clock of this host is wrong
                     """)
     void shouldSayWhatAServerRefuses(String code, String message, String words) {
@@ -76,9 +76,9 @@ class PgBackRestTroubleTest {
     void shouldLeadToTheKeyWhereTheServerSaysNoMoreThanForbidden() {
         assertThat(why(39, HEAD))
                 .isEqualTo(
-                        "127.0.0.95 refuses the key, which has expired, was revoked, is wrong, or may not"
-                                + " use the bucket; put a valid one into pgbackrest.conf (repo-s3-key,"
-                                + " repo-s3-key-secret), here and on the nodes"
+                        "127.0.0.95 rejects the access key, which has expired, was revoked, is wrong, or has"
+                                + " no access to the bucket; set a valid key in pgbackrest.conf (repo-s3-key,"
+                                + " repo-s3-key-secret), on this host and on the nodes"
                                 + " (pgBackRest error 039: HTTP request failed with 403 (Forbidden))");
     }
 
@@ -97,13 +97,13 @@ class PgBackRestTroubleTest {
             textBlock =
                     """
                     95 | unable to verify certificate presented by '127.0.0.95:443': [20] unable to get local issuer certificate | repo-storage-ca-file
-                    95 | unable to find hostname 'localhost' in certificate common name or subject alternative names | the certificate of localhost is for another name
-                    49 | unable to connect to '127.0.0.96:443': [111] Connection refused | 127.0.0.96:443 does not answer
-                    49 | timeout connecting to '127.0.0.97:443' | 127.0.0.97:443 does not answer
-                    42 | timeout after 3000ms waiting for read from '127.0.0.95:443' | 127.0.0.95:443 does not answer
-                    49 | unable to get address for 's3.eu-nowhere.example': [-3] Temporary failure in name resolution | the name s3.eu-nowhere.example is not known
+                    95 | unable to find hostname 'localhost' in certificate common name or subject alternative names | the certificate of localhost is for another host name
+                    49 | unable to connect to '127.0.0.96:443': [111] Connection refused | 127.0.0.96:443 is unreachable
+                    49 | timeout connecting to '127.0.0.97:443' | 127.0.0.97:443 is unreachable
+                    42 | timeout after 3000ms waiting for read from '127.0.0.95:443' | 127.0.0.95:443 is unreachable
+                    49 | unable to get address for 's3.eu-nowhere.example': [-3] Temporary failure in name resolution | cannot resolve the host name s3.eu-nowhere.example
                     82 | WAL segment 000000010000000000000009 was not archived before the 60000ms timeout | whether the repository is full
-                    103 | unable to find a valid repository | whether it can be reached
+                    103 | unable to find a valid repository | whether it is reachable
                     """)
     void shouldSayWhyAServerIsNotReached(int number, String cause, String words) {
         // Given
@@ -137,8 +137,8 @@ class PgBackRestTroubleTest {
         // Then
         assertThat(why(104, output))
                 .isEqualTo(
-                        "the repository's server fails with [500] Internal Server Error; look whether it has"
-                                + " room, and at its log (pgBackRest error 104: [ServiceError] [500] Internal"
+                        "the repository's server returned [500] Internal Server Error; check its free"
+                                + " space and its log (pgBackRest error 104: [ServiceError] [500] Internal"
                                 + " Server Error)");
     }
 
@@ -162,7 +162,7 @@ class PgBackRestTroubleTest {
 
         // Then
         assertThat(PgBackRestTrouble.readable(error))
-                .startsWith("127.0.0.95 does not know the key")
+                .startsWith("127.0.0.95 does not recognize the access key")
                 .endsWith(
                         "(pgBackRest: HTTP request failed with 403 (Forbidden) InvalidAccessKeyId: The"
                                 + " access key ID you provided does not exist in our records.)");

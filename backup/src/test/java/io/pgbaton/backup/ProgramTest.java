@@ -29,13 +29,13 @@ class ProgramTest {
         assertThatThrownBy(() -> Program.run(List.of("sleep", "infinity"), Map.of(), limit))
                 .isInstanceOf(BackupTrouble.class)
                 .hasMessageMatching(
-                        "sleep did (not answer|nothing) for 0 minutes, and was ended; .*");
+                        "sleep (did not respond|was idle) for 0 minutes and was terminated; .*");
     }
 
     @Test
     void shouldEndAProgramThatSaysTooMuch() {
         assertThatThrownBy(() -> Program.asSelf(List.of("cat", "/dev/zero")))
                 .isInstanceOf(BackupTrouble.class)
-                .hasMessage("cat says more than 64 MB, and was ended");
+                .hasMessage("cat printed more than 64 MB and was terminated");
     }
 }

@@ -55,7 +55,7 @@ class UsableBackupsTest {
         assertThatThrownBy(
                         () -> UsableBackups.before(List.of(backup("a", 0)), NOON.minusSeconds(1)))
                 .isInstanceOf(BackupTrouble.class)
-                .hasMessageContaining("the oldest backup is of 2026-12-20T12:00:00Z");
+                .hasMessageContaining("the oldest backup ended at 2026-12-20T12:00:00Z");
     }
 
     /** An older intact backup reaches any later target by replaying WAL. */
@@ -89,7 +89,7 @@ class UsableBackupsTest {
         assertThatThrownBy(() -> UsableBackups.before(List.of(backups.getLast()), null))
                 .isInstanceOf(BackupTrouble.class)
                 .hasMessage(
-                        "the repository has no full backup of this cluster any more; take one: pgbaton backup now");
+                        "the repository no longer has a full backup of this cluster; take one: pgbaton backup now");
     }
 
     private static TakenBackup backup(String label, int hours) {

@@ -30,7 +30,8 @@ class WalGOutputTest {
     @Test
     void shouldSayWhereTheCauseStands() {
         assertThat(WalGOutput.readable("expect command_complete,\n  got *pgproto3.ErrorResponse"))
-                .startsWith("PostgreSQL ended the copy, and its log says why: if pages are damaged")
+                .startsWith(
+                        "PostgreSQL aborted the backup; see its server log for the cause. If pages are damaged")
                 .endsWith("expect command_complete, got *pgproto3.ErrorResponse (WAL-G)");
         assertThat(WalGOutput.readable("no such bucket")).isEqualTo("no such bucket (WAL-G)");
     }

@@ -190,7 +190,7 @@ public final class Lab implements AutoCloseable {
         } finally {
             Priority.USUAL.take();
         }
-        Await.until("the death of " + host, DEATH, () -> !cgroup.populated());
+        Await.until("the killed processes to exit on " + host, DEATH, () -> !cgroup.populated());
     }
 
     /** Freezes a host: its processes are suspended, and its connections stay open. */
@@ -235,7 +235,7 @@ public final class Lab implements AutoCloseable {
     public LabSites sites() {
         if (!plan.has(LabPlan.Extra.TWO_SITES)) {
             throw new LabFailure(
-                    "this lab has no sites", "Start one that has: ./pgbaton demo --sites --keep");
+                    "this lab has no sites", "Start a two-site lab: ./pgbaton demo --sites --keep");
         }
         return new LabSites(this, servers, hosts, starting, firewall);
     }
@@ -257,7 +257,8 @@ public final class Lab implements AutoCloseable {
         List<Integer> ports = walStreamPorts(primary, standby);
         if (ports.isEmpty()) {
             throw new LabFailure(
-                    standby + " does not stream from " + primary, "Nothing is there to cut.");
+                    standby + " does not stream from " + primary,
+                    "There is no replication connection to cut.");
         }
         ports.forEach(firewall::cutPort);
     }
@@ -331,7 +332,7 @@ public final class Lab implements AutoCloseable {
         hosts.on(host)
                 .forEach(server -> processes.signal(server.name(), host, server.stopSignal()));
         Cgroup cgroup = hosts.cgroup(host);
-        Await.until("the orderly end of " + host, GOOD_ORDER, () -> !cgroup.populated());
+        Await.until("a clean shutdown of " + host, GOOD_ORDER, () -> !cgroup.populated());
     }
 
     /** Sends a signal to one server, for example KILL to the postmaster alone. */

@@ -78,6 +78,7 @@ final class LabHosts {
 
     private LabFailure unknown(String name) {
         return new LabFailure(
-                "this lab has no host '" + name + "'", "Its hosts: " + String.join(", ", names()));
+                "this lab has no host '" + name + "'",
+                "Available hosts: " + String.join(", ", names()));
     }
 }

@@ -83,11 +83,11 @@ public record LabPlan(
         if (extras.contains(Extra.TWO_SITES)) {
             require(
                     nodes == 5 && etcd == 2 && pgbouncer && !colocated && !kafka,
-                    "two sites have five nodes, an etcd and a PgBouncer each, and no Kafka");
+                    "a two-site lab must have five nodes, one etcd member and one PgBouncer at each site, and no Kafka");
             require(
                     Collections.disjoint(
                             extras, Set.of(Extra.PATRONI, Extra.PGPOOL, Extra.TLS, Extra.S3)),
-                    "two sites have no Patroni, pgpool-II, TLS or S3 in the lab");
+                    "a two-site lab does not support Patroni, pgpool-II, TLS or S3");
         } else {
             require(nodes >= 0 && nodes <= 4, "a lab has 0 to 4 PostgreSQL nodes, not " + nodes);
         }
@@ -103,24 +103,24 @@ public record LabPlan(
                 "PgBouncer via pgpool-II needs both");
         require(
                 !extras.contains(Extra.TLS) || !extras.contains(Extra.PATRONI),
-                "Patroni has no TLS in the lab");
+                "the lab does not support TLS with Patroni");
         require(
                 !extras.contains(Extra.TLS_TO_NODES)
                         || extras.contains(Extra.TLS) && !extras.contains(Extra.PGPOOL),
-                "TLS to the nodes needs certificates, and pgpool-II has none in the lab");
+                "TLS to the nodes requires the TLS feature, and is not supported with pgpool-II");
         require(
                 !extras.contains(Extra.WAL_G) || !extras.contains(Extra.PGBACKREST),
-                "nodes archive with one tool");
+                "the nodes can archive with either pgBackRest or WAL-G, not both");
         require(
                 !extras.contains(Extra.S3) || extras.contains(Extra.PGBACKREST),
-                "the S3 server is for the repository of pgBackRest");
+                "the S3 server requires pgBackRest");
         require(services.isEmpty() || etcd > 0, "the services need etcd");
         require(
                 roundTrip >= 0 && roundTrip <= LONGEST_ROUND_TRIP,
                 "regions are 0 to %d ms apart, not %d".formatted(LONGEST_ROUND_TRIP, roundTrip));
         require(
                 roundTrip == 0 || !colocated,
-                "regions are told by the hosts' names, which etcd's members need for themselves");
+                "regions cannot be combined with colocated etcd, because each etcd member needs its own host");
     }
 
     /** Returns the names of the PostgreSQL nodes: pg1, pg2, and so on. */

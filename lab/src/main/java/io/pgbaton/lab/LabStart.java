@@ -84,7 +84,7 @@ final class LabStart {
         all.forEach(LabStart::requireFreePorts);
         cgroups.supervisors().create();
         spawn(
-                "the network's holder",
+                "the process that holds the network namespace",
                 () -> processes.startNetworkHolder(run.log("network")),
                 () -> cgroups.network().populated());
         List<Server> foundations = all.stream().filter(Server::foundation).toList();
@@ -241,7 +241,7 @@ final class LabStart {
 
     private void requireGoingOn() {
         if (stopped) {
-            throw new LabFailure("the lab is being taken down", "Start it again.");
+            throw new LabFailure("the lab is shutting down", "Start it again.");
         }
     }
 
@@ -264,9 +264,9 @@ final class LabStart {
                         "%s cannot listen on %s:%d: the port is occupied"
                                 .formatted(
                                         server.name(), address.getHostString(), address.getPort()),
-                        "See who has it: ss -ltnp 'sport = :"
+                        "Find the process that uses it: ss -ltnp 'sport = :"
                                 + address.getPort()
-                                + "'. Without --no-netns the lab has a network of its own.");
+                                + "'. Without --no-netns, the lab uses its own network namespace.");
             }
         }
     }
@@ -283,7 +283,7 @@ final class LabStart {
             words = "(its log cannot be read: " + e.getMessage() + ")";
         }
         return new LabFailure(
-                server.name() + " ended while it was starting",
-                "Its last words:\n" + words + "\nThe whole log: " + RunFolder.seenFromOutside(log));
+                server.name() + " exited during startup",
+                "End of its log:\n" + words + "\nFull log: " + RunFolder.seenFromOutside(log));
     }
 }

@@ -22,7 +22,8 @@ public final class Labs {
     /** Returns the running lab, or throws a {@link LabFailure} if there is none. */
     public static Lab require() {
         return running()
-                .orElseThrow(() -> new LabFailure("no lab is up", "Start one: ./pgbaton lab up"));
+                .orElseThrow(
+                        () -> new LabFailure("no lab is running", "Start one: ./pgbaton lab up"));
     }
 
     /** Throws a {@link LabFailure} if a lab that commands connect to is already running. */
@@ -32,8 +33,8 @@ public final class Labs {
                 .ifPresent(
                         lab -> {
                             throw new LabFailure(
-                                    "a lab is up already: " + lab.run().name(),
-                                    "Look at it: ./pgbaton lab status; end it: ./pgbaton lab down");
+                                    "a lab is already running: " + lab.run().name(),
+                                    "Inspect it with ./pgbaton lab status, or stop it with ./pgbaton lab down");
                         });
     }
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "pgbaton",
         mixinStandardHelpOptions = true,
-        description = "Real servers on one machine.",
+        description = "Run a test cluster of real servers on this machine.",
         subcommands = {DemoCommand.class, LabCommand.class, BenchCommand.class, ChaosCommand.class})
 public final class Main {
 
@@ -38,9 +38,7 @@ public final class Main {
                 switch (failure) {
                     case LabFailure known -> known;
                     case UncheckedIOException disk ->
-                            new LabFailure(
-                                    "cannot read or write: " + disk.getMessage(),
-                                    "Is the disk full?");
+                            new LabFailure("I/O error: " + disk.getMessage(), "Is the disk full?");
                     default -> throw failure;
                 };
         System.err.println("pgbaton: " + told.what());

@@ -25,10 +25,10 @@ record Recordings(RunCgroups cgroups, ServerProcess processes) {
         if (recording.isEmpty()) {
             return;
         }
-        progress.accept("keeping what the JVMs learned, for faster starts (once per build)");
+        progress.accept("saving the JVMs' AOT caches for faster starts (once per build)");
         try {
             Await.until(
-                    "the recordings of " + recording.size() + " JVMs",
+                    "the AOT caches of " + recording.size() + " JVMs",
                     PATIENCE,
                     () -> recording.stream().noneMatch(s -> cgroups.host(s.host()).populated()));
         } catch (LabFailure e) {

@@ -110,10 +110,11 @@ public record RunPlan(
 
     private static Step unfinished(BackupRun run, Instant now) {
         if (run.tries() >= TRIES) {
-            return new Step.GiveUp(run, "it was begun " + TRIES + " times and never ended");
+            return new Step.GiveUp(
+                    run, "the run was started " + TRIES + " times and never finished");
         }
         if (!run.scheduled() && run.tries() == 0 && run.expired(now)) {
-            return new Step.GiveUp(run, "nobody began it in time");
+            return new Step.GiveUp(run, "the request expired before a backup-scheduler started it");
         }
         Instant ended = run.ended();
         return run.waiting()

@@ -71,7 +71,7 @@ final class ArchiveWatch implements Runnable {
             try {
                 view.get().ifPresent(this::look);
             } catch (RuntimeException e) {
-                LOG.errorf(e, "archive not looked at cluster=%s", context.cluster());
+                LOG.errorf(e, "WAL archiving check failed cluster=%s", context.cluster());
             }
             LockSupport.parkNanos(EVERY.toNanos());
         }
@@ -121,7 +121,7 @@ final class ArchiveWatch implements Runnable {
      */
     private void following(
             ClusterSpec spec, Backup backup, String primary, String serving, String taken) {
-        Optional<ArchiverState> state = ask(spec, primary, "restart it on its host");
+        Optional<ArchiverState> state = ask(spec, primary, "restart PostgreSQL on that host");
         if (state.isEmpty()) {
             return;
         }
@@ -131,7 +131,7 @@ final class ArchiveWatch implements Runnable {
                     primary,
                     state.get()
                             .hinderedBy(
-                                    "archive_command at %s is that of %s; name a place of its own there: %s"
+                                    "archive_command on %s is the same as on %s; change it to archive to a separate location: %s"
                                             .formatted(primary, serving, place(backup))));
             return;
         }

@@ -78,7 +78,8 @@ final class ArchivedSide {
         } catch (BackupTrouble e) {
             String why = String.valueOf(e.getMessage());
             if (!why.equals(hindered)) {
-                LOG.warnf("no room for WAL cluster=%s cause=%s", context.cluster(), why);
+                LOG.warnf(
+                        "cannot set up WAL archiving cluster=%s cause=%s", context.cluster(), why);
                 hindered = why;
             }
             return false;
@@ -122,7 +123,7 @@ final class ArchivedSide {
             found = cause();
             cause = found;
         }
-        return "%s cannot archive %s, and keeps its WAL until it can; %s"
+        return "%s cannot archive %s, and retains its WAL until archiving succeeds; %s"
                 .formatted(primary, state.refused(), found);
     }
 
@@ -136,7 +137,7 @@ final class ArchivedSide {
         }
         try {
             tools.apply(backup).list();
-            return "its log says why, and look whether the repository is full";
+            return "see its server log for the cause, and check whether the repository is full";
         } catch (BackupTrouble e) {
             return String.valueOf(e.getMessage());
         }

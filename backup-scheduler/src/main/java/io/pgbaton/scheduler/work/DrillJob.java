@@ -51,7 +51,7 @@ final class DrillJob implements Job {
         for (BackupTool repository : restore.repositories()) {
             try (CopyFolder folder = CopyFolder.in(context.drills())) {
                 Restored copy = restore.from(repository, folder.data(), null);
-                progress.accept("reading all pages");
+                progress.accept("verifying all pages");
                 CopyPages.check(copy);
                 proofs.add(proved(copy, last));
             }
@@ -68,7 +68,9 @@ final class DrillJob implements Job {
         Instant newest = copy.heartbeat();
         if (newest == null) {
             throw new BackupTrouble(
-                    "the copy of " + copy.backup() + " opens, and has no heartbeat of any monitor");
+                    "the restored copy of backup "
+                            + copy.backup()
+                            + " starts, but contains no health-monitor heartbeat");
         }
         Duration lost = newest.isBefore(last) ? Duration.between(newest, last) : Duration.ZERO;
         context.events()

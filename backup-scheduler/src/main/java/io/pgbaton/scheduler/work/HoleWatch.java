@@ -70,9 +70,10 @@ final class HoleWatch implements Runnable {
                 pause = view.get().map(this::look).orElse(AGAIN);
             } catch (BackupTrouble e) {
                 // A backup or ArchiveWatch reports the same failure.
-                LOG.debugf("log not looked at cluster=%s cause=%s", context.cluster(), e);
+                LOG.debugf(
+                        "WAL archive gap check failed cluster=%s cause=%s", context.cluster(), e);
             } catch (RuntimeException e) {
-                LOG.errorf(e, "log not looked at cluster=%s", context.cluster());
+                LOG.errorf(e, "WAL archive gap check failed cluster=%s", context.cluster());
             }
             LockSupport.parkNanos(TellingPace.taken(pause).toNanos());
         }
@@ -111,7 +112,9 @@ final class HoleWatch implements Runnable {
         context.alert(ALERT, gap + " until the next backup");
         if (!gap.equals(told) && ask()) {
             told = gap;
-            LOG.warnf("asked for a backup cluster=%s cause=%s", context.cluster(), gap);
+            LOG.warnf(
+                    "requested a backup because of a WAL archive gap cluster=%s cause=%s",
+                    context.cluster(), gap);
         }
         return EVERY;
     }
@@ -123,11 +126,11 @@ final class HoleWatch implements Runnable {
             return "no backup in " + place + " has the WAL that it needs: nothing can be restored";
         }
         if (repository.backups().isEmpty() && taken()) {
-            return "no backup is in " + place + ": nothing can be restored";
+            return "there is no backup in " + place + ": nothing can be restored";
         }
         return repository
                 .hole()
-                .map(segment -> "WAL segment " + segment + " is missing in " + place)
+                .map(segment -> "WAL segment " + segment + " is missing from " + place)
                 .or(
                         () ->
                                 damaged(tool, repository)
@@ -138,7 +141,7 @@ final class HoleWatch implements Runnable {
                                                                 + " is damaged in "
                                                                 + place))
                 .or(() -> newTablespace(tool, repository, sent))
-                .map(what -> what + ": nothing after it can be restored")
+                .map(what -> what + ": recovery past that point is impossible")
                 .orElse(null);
     }
 
@@ -162,7 +165,7 @@ final class HoleWatch implements Runnable {
                         space ->
                                 "tablespace "
                                         + space.getValue()
-                                        + " is newer than the newest backup");
+                                        + " was created after the newest backup");
     }
 
     /** Returns whether the latest backup run succeeded. */

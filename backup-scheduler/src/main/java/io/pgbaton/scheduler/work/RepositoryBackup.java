@@ -46,7 +46,7 @@ record RepositoryBackup(
         if (run.tries() > 1) {
             Optional<TakenBackup> before = ofEarlierTry(tool);
             if (before.isPresent()) {
-                return before.get().label() + " of an earlier try" + place;
+                return before.get().label() + " from an earlier attempt" + place;
             }
         }
         List<String> remarks = new ArrayList<>();
@@ -55,7 +55,7 @@ record RepositoryBackup(
         TakenBackup taken = repository.backups().getLast();
         requireUsable(taken, repository, tool, source);
         if (run.incremental() && taken.full()) {
-            remarks.add("a full one, since there is none before it that it could build on");
+            remarks.add("a full backup, because there is no usable base for an incremental one");
         }
         String besides = remove(tool, repository);
         tell(taken);
@@ -76,19 +76,19 @@ record RepositoryBackup(
     private String copy(BackupTool tool, String place, List<String> remarks) {
         boolean incremental = run.incremental() && read(tool).hasBase();
         if (standby != null && damagedLast(tool.list())) {
-            remarks.add("the primary, since the last backup has damaged pages");
+            remarks.add("taken from the primary, because the last backup has damaged pages");
         } else if (standby != null) {
             try {
-                progress.accept("copies the standby " + standby.node() + place);
+                progress.accept("copying the standby " + standby.node() + place);
                 tool.take(primary, standby, incremental);
                 return standby.node();
             } catch (StandbyTrouble e) {
-                remarks.add("the primary, since " + e.getMessage());
+                remarks.add("taken from the primary, because " + e.getMessage());
             }
         } else if (Objects.requireNonNull(spec.backup()).from() == Backup.Source.STANDBY) {
-            remarks.add("the primary, since no standby can be spared");
+            remarks.add("taken from the primary, because no standby is suitable");
         }
-        progress.accept("copies " + primary.node() + place);
+        progress.accept("copying " + primary.node() + place);
         tool.take(primary, null, incremental);
         return primary.node();
     }
@@ -122,7 +122,7 @@ record RepositoryBackup(
             List<String> files = tool.damaged(taken);
             List<TakenBackup> useless = repository.useless();
             String what =
-                    "%s does not count, since pages of %s are damaged%s, and no older backup is removed for it (%d such backups fill %d MB)"
+                    "backup %s is unusable because %s has damaged pages%s; older backups are kept (%d unusable backups occupy %d MB)"
                             .formatted(
                                     taken.label(),
                                     source,
@@ -138,7 +138,7 @@ record RepositoryBackup(
         if (!repository.usable().contains(taken)) {
             throw new BackupTrouble(
                     taken.label()
-                            + " cannot be restored: WAL that it needs is missing in the repository");
+                            + " cannot be restored: WAL that it needs is missing from the repository");
         }
     }
 

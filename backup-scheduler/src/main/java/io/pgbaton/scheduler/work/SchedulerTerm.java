@@ -48,18 +48,20 @@ final class SchedulerTerm implements Runnable {
 
     @Override
     public void run() {
-        LOG.infof("looks after backups cluster=%s", context.cluster());
+        LOG.infof("started managing backups cluster=%s", context.cluster());
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 view.get().ifPresent(this::look);
             } catch (StoredRuns.Overtaken | StoreUnavailable e) {
-                LOG.debugf("looks again cluster=%s cause=%s", context.cluster(), e.getMessage());
+                LOG.debugf(
+                        "will retry the schedule check cluster=%s cause=%s",
+                        context.cluster(), e.getMessage());
             } catch (RuntimeException e) {
-                LOG.errorf(e, "round failed cluster=%s", context.cluster());
+                LOG.errorf(e, "backup scheduling failed cluster=%s", context.cluster());
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
-        LOG.infof("looks after backups no more cluster=%s", context.cluster());
+        LOG.infof("stopped managing backups cluster=%s", context.cluster());
     }
 
     /**
@@ -95,7 +97,7 @@ final class SchedulerTerm implements Runnable {
         if (kind == RunKind.BACKUP) {
             places.begun();
         }
-        LOG.infof("%s begins cluster=%s try=%d", kind.word(), context.cluster(), run.tries());
+        LOG.infof("%s started cluster=%s try=%d", kind.word(), context.cluster(), run.tries());
         try {
             BackupRun done =
                     job(kind).run(spec, topology, run, doing -> runs.write(kind, run.at(doing)));
@@ -103,7 +105,7 @@ final class SchedulerTerm implements Runnable {
             LOG.infof("%s done cluster=%s %s", kind.word(), context.cluster(), done.answer());
         } catch (DamagedPages e) {
             LOG.warnf(
-                    "%s of no use cluster=%s cause=%s",
+                    "%s failed because of damaged pages cluster=%s cause=%s",
                     kind.word(), context.cluster(), e.getMessage());
             giveUp(kind, run, String.valueOf(e.getMessage()));
         } catch (BackupTrouble e) {

@@ -33,7 +33,7 @@ final class StoredRuns {
         private static final long serialVersionUID = 1L;
 
         Overtaken(String path) {
-            super(path + " was changed meanwhile", null, false, false);
+            super(path + " was changed concurrently", null, false, false);
         }
     }
 

@@ -29,7 +29,7 @@ class ArchiveWatchTest {
         lookFor(Duration.ofMinutes(3));
 
         // Then
-        assertOpened("archive_mode is not on at pg1; set it, then: pgbaton restart");
+        assertOpened("archive_mode is not enabled on pg1; set it, then: pgbaton restart");
     }
 
     @Test
@@ -42,8 +42,8 @@ class ArchiveWatchTest {
 
         // Then
         assertOpened(
-                "pg1 cannot archive 000000020000000000000003, and keeps its WAL until it can;"
-                        + " its log says why, and look whether the repository is full");
+                "pg1 cannot archive 000000020000000000000003, and retains its WAL until archiving succeeds;"
+                        + " see its server log for the cause, and check whether the repository is full");
     }
 
     @Test
@@ -57,7 +57,7 @@ class ArchiveWatchTest {
 
         // Then
         assertOpened(
-                "pg1 cannot archive 000000020000000000000003, and keeps its WAL until it can;"
+                "pg1 cannot archive 000000020000000000000003, and retains its WAL until archiving succeeds;"
                         + " s3.example refuses the key");
     }
 
@@ -109,7 +109,7 @@ class ArchiveWatchTest {
 
         // Then
         assertOpened(
-                "archive_command at pg2-18 is that of pg1; name a place of its own there:"
+                "archive_command on pg2-18 is the same as on pg1; change it to archive to a separate location:"
                         + " --config /etc/wal-g/orders-18.json");
     }
 

@@ -27,7 +27,7 @@ class BackupJobTest {
         // When / Then
         assertThatThrownBy(() -> job.run(cluster.spec, cluster.topology, run, progress::add))
                 .isInstanceOf(BackupTrouble.class)
-                .hasMessage("archive_mode is not on at pg1; set it, then: pgbaton restart");
+                .hasMessage("archive_mode is not enabled on pg1; set it, then: pgbaton restart");
         assertThat(progress).isEmpty();
         assertThat(cluster.told).isEmpty();
     }

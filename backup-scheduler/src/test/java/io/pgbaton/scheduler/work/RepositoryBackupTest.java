@@ -31,7 +31,7 @@ class RepositoryBackupTest {
 
         // Then
         assertThat(told).isEqualTo("b1 of pg2");
-        assertThat(progress).containsExactly("copies the standby pg2");
+        assertThat(progress).containsExactly("copying the standby pg2");
         assertThat(repository.list()).extracting(TakenBackup::base).containsExactly(null, "full");
     }
 
@@ -47,7 +47,8 @@ class RepositoryBackupTest {
         // Then
         assertThat(told)
                 .isEqualTo(
-                        "b2 of pg1 (the primary, since the last backup has damaged pages; a full one, since there is none before it that it could build on)");
+                        "b2 of pg1 (taken from the primary, because the last backup has damaged pages;"
+                                + " a full backup, because there is no usable base for an incremental one)");
         assertThat(repository.list()).extracting(TakenBackup::label).containsExactly("b2");
     }
 
@@ -61,8 +62,11 @@ class RepositoryBackupTest {
         String none = backup(false, null).into(repository);
 
         // Then
-        assertThat(away).isEqualTo("b0 of pg1 (the primary, since pg2 cannot be copied: no route)");
-        assertThat(none).isEqualTo("b1 of pg1 (the primary, since no standby can be spared)");
+        assertThat(away)
+                .isEqualTo(
+                        "b0 of pg1 (taken from the primary, because pg2 cannot be backed up: no route)");
+        assertThat(none)
+                .isEqualTo("b1 of pg1 (taken from the primary, because no standby is suitable)");
     }
 
     private RepositoryBackup backup(boolean incremental, @Nullable StandbyServer standby) {

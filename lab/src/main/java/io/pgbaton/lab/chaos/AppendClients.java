@@ -77,7 +77,7 @@ final class AppendClients implements AutoCloseable {
     /** Waits until each client's response count has reached its target. */
     void awaitAnswers(List<Integer> enough, Duration patience) {
         Await.until(
-                "every client to be answered",
+                "every client to receive responses",
                 patience,
                 () ->
                         IntStream.range(0, enough.size())
@@ -89,7 +89,7 @@ final class AppendClients implements AutoCloseable {
         stopping = true;
         threads.forEach(LockSupport::unpark);
         Await.until(
-                "the clients to end", PATIENCE, () -> threads.stream().noneMatch(Thread::isAlive));
+                "the clients to stop", PATIENCE, () -> threads.stream().noneMatch(Thread::isAlive));
     }
 
     @Override

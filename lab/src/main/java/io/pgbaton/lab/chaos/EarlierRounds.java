@@ -39,7 +39,8 @@ final class EarlierRounds {
         if (lost > 0) {
             found.add(
                     new Violation(
-                            Kind.LOST_HISTORY, lost + " acknowledged inserts of earlier rounds"));
+                            Kind.LOST_HISTORY,
+                            lost + " acknowledged inserts of earlier rounds are missing"));
         }
         return found;
     }
@@ -59,7 +60,8 @@ final class EarlierRounds {
                         found.add(
                                 new Violation(
                                         Kind.LOST_HISTORY,
-                                        "list %d was %s and is %s".formatted(list, elements, now)));
+                                        "list %d was %s and is now %s"
+                                                .formatted(list, elements, now)));
                     }
                 });
         return found;

@@ -47,7 +47,7 @@ public record FaultPlan(long seed, List<List<PlannedFault>> rounds) {
      */
     public static FaultPlan crossed(long seed, int count, List<FaultKind> kinds, int pairs) {
         if (pairs < 0 || pairs > 100) {
-            throw new IllegalArgumentException("pairs is a share of a hundred");
+            throw new IllegalArgumentException("pairs must be a percentage from 0 to 100");
         }
         Random random = new Random(seed);
         FaultPairs crossing = new FaultPairs(kinds, random);
@@ -76,7 +76,8 @@ public record FaultPlan(long seed, List<List<PlannedFault>> rounds) {
             Random random,
             Function<FaultKind, Optional<FaultKind>> second) {
         if (count < 1 || kinds.isEmpty()) {
-            throw new IllegalArgumentException("a plan has one fault at least, of some kind");
+            throw new IllegalArgumentException(
+                    "a plan needs at least one fault and one kind of fault");
         }
         List<FaultKind> bag = new ArrayList<>();
         List<List<PlannedFault>> rounds = new ArrayList<>();

@@ -53,7 +53,7 @@ final class FullStrength {
         String[] missing = {"nothing"};
         try {
             Await.until(
-                    "the cluster to be whole",
+                    "the cluster to be healthy",
                     PATIENCE,
                     LOOK,
                     () -> {
@@ -74,12 +74,12 @@ final class FullStrength {
         }
         Optional<Topology> known = etcd.get(Key.topology(LabClusterFile.CLUSTER));
         if (known.isEmpty()) {
-            return Optional.of("etcd tells no topology");
+            return Optional.of("cannot read the topology from etcd");
         }
         Topology topology = known.get();
         Optional<Member> decider = etcd.get(Key.decider(LabClusterFile.CLUSTER));
         if (decider.isEmpty()) {
-            return Optional.of("nobody decides");
+            return Optional.of("no coordinator is the decider");
         }
         Optional<Journal> open =
                 etcd.get(Key.recovery(LabClusterFile.CLUSTER)).filter(j -> !j.phase().terminal());
@@ -92,7 +92,8 @@ final class FullStrength {
                 || topology.rule().voters().size() != lab.nodes().size() - 1
                 || topology.rule().n() != LabClusterFile.synchronousStandbys(lab)) {
             return Optional.of(
-                    "the rule is %s, pending %s".formatted(topology.rule(), topology.pending()));
+                    "the quorum rule is %s, pending %s"
+                            .formatted(topology.rule(), topology.pending()));
         }
         return nodes(topology);
     }
@@ -111,7 +112,7 @@ final class FullStrength {
         }
         return lab.nodes().stream()
                 .filter(node -> !look.hasItsData(node))
-                .map(node -> node.name() + " does not answer, or has no data directory")
+                .map(node -> node.name() + " does not respond, or has no data directory")
                 .findFirst();
     }
 

@@ -59,7 +59,7 @@ final class Load implements AutoCloseable {
             Lists.makeTable(connection);
         } catch (SQLException e) {
             throw new LabFailure(
-                    "the pool does not lead to a writable primary: " + e.getMessage(),
+                    "the pool does not route to a writable primary: " + e.getMessage(),
                     "See PgBouncer's log.",
                     e);
         }

@@ -35,15 +35,15 @@ final class RefusalCheck {
         List<Violation> found = new ArrayList<>();
         for (Refusal refusal : refusals) {
             if (!OF_NODES.contains(refusal.veto())) {
-                found.add(untrue(refusal, "nothing in this run is a reason for that"));
+                found.add(untrue(refusal, "nothing in this run justifies that reason"));
             } else if (broken.isEmpty()) {
-                found.add(untrue(refusal, "no fault touched a node"));
+                found.add(untrue(refusal, "no fault affected a node"));
             }
             refusal.nodes()
                     .forEach(
                             (node, reason) -> {
                                 if (AWAY.matcher(reason).find() && !broken.contains(node)) {
-                                    found.add(untrue(refusal, "no fault touched " + node));
+                                    found.add(untrue(refusal, "no fault affected " + node));
                                 }
                             });
         }

@@ -141,7 +141,7 @@ final class Round {
         try {
             new FullStrength(lab, etcd).await();
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
-            history.note("whole after " + took.toMillis() + " ms");
+            history.note("healthy after " + took.toMillis() + " ms");
             load.awaitService(SERVICE);
             return Optional.of(took);
         } catch (LabFailure e) {

@@ -92,7 +92,9 @@ public final class EtcdJsonClient {
                 // Try the next member.
             }
         }
-        throw new LabFailure("no etcd member tells of " + prefix, "Does a majority run?");
+        throw new LabFailure(
+                "no etcd member responded to a read of " + prefix,
+                "Check that a majority of the etcd members is running.");
     }
 
     /**
@@ -113,7 +115,9 @@ public final class EtcdJsonClient {
                 // Try the next member; writing the same value twice is harmless.
             }
         }
-        throw new LabFailure("no etcd member takes " + key.path(), "Does a majority run?");
+        throw new LabFailure(
+                "no etcd member accepted a write to " + key.path(),
+                "Check that a majority of the etcd members is running.");
     }
 
     private JsonNode call(String endpoint, String what, ObjectNode request) throws IOException {

@@ -35,7 +35,7 @@ public final class LabAdoption {
         apply(lab, etcd, LabClusterFile.CLUSTER, LabClusterFile.write(lab, blockAfter));
         if (lab.plan().pgbouncer()) {
             Await.until(
-                    "the pool to be routed",
+                    "the pool to route to the primary",
                     PATIENCE,
                     () ->
                             etcd.get(Key.pool(LabClusterFile.CLUSTER, "rw"))

@@ -82,7 +82,7 @@ public final class LabEvents implements AutoCloseable {
         try {
             EventRecord.decode(record).ifPresent(listener);
         } catch (MalformedEvent e) {
-            System.err.println("pgbaton: passed over a malformed event: " + e.getMessage());
+            System.err.println("pgbaton: skipped a malformed event: " + e.getMessage());
         }
     }
 }

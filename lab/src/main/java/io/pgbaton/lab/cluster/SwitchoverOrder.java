@@ -53,7 +53,7 @@ public final class SwitchoverOrder {
     public static void carryOut(Lab lab, String primary) {
         Set<String> answers = new TreeSet<>();
         Await.until(
-                () -> "a switchover to be done; answers: " + answers,
+                () -> "a switchover to succeed; results so far: " + answers,
                 PATIENCE.multipliedBy(3),
                 AGAIN,
                 () -> {
@@ -74,7 +74,7 @@ public final class SwitchoverOrder {
     /** Waits until the latest switchover request has finished. */
     public static SwitchoverRequest awaitEnd(Lab lab) {
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
-        Await.until("the switchover to end", PATIENCE, () -> ended(etcd));
+        Await.until("the switchover to finish", PATIENCE, () -> ended(etcd));
         return etcd.get(Key.switchover(LabClusterFile.CLUSTER)).orElseThrow();
     }
 

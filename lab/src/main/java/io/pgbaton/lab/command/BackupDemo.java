@@ -46,11 +46,11 @@ final class BackupDemo {
     static Lab start(LabOptions options) {
         if (!options.plain() || options.nodes() < 3 || options.nodes() > 4) {
             throw new LabFailure(
-                    "this story has three PostgreSQL nodes or four, each server on a host of its own",
-                    "Give --nodes 3 or 4, and leave --colocated out.");
+                    "the backup demo needs 3 or 4 PostgreSQL nodes and the default lab layout",
+                    "Use --nodes 3 or 4, and omit --colocated, --regions and --tls.");
         }
         Screen.say(
-                "starting %d PostgreSQL nodes that archive into a repository, etcd, Kafka, PgBouncer, 6 services"
+                "starting %d PostgreSQL nodes with WAL archiving, etcd, Kafka, PgBouncer, 6 services"
                         .formatted(options.nodes()));
         return options.versioned(
                         Lab.builder()
@@ -73,14 +73,14 @@ final class BackupDemo {
         String old = lab.primary().orElseThrow().name();
         orders.create();
         orders.commit("first");
-        Screen.say("the first commit is on " + old + "; killing its whole host");
+        Screen.say("committed the first row on " + old + "; killing its host");
         lab.kill(old);
         Await.until("another primary", PATIENCE, () -> lab.primary().isPresent());
         orders.await("first");
         Instant between = Instant.now().truncatedTo(ChronoUnit.MICROS);
         orders.commit("second");
         Screen.say(
-                "%s took over; between the commits it was %s; the second one is on %1$s"
+                "%s is the new primary and has committed the second row; the recovery target between the two commits is %s"
                         .formatted(lab.primary().orElseThrow().name(), between));
         show("drill", "now");
         show("restore", "--to", orders.folder().toString(), "--time", between.toString());
@@ -88,8 +88,12 @@ final class BackupDemo {
         List<String> found = orders.restored();
         boolean good = found.equals(List.of("first"));
         Screen.say(
-                "the copy has %s: %s"
-                        .formatted(found, good ? "the first commit, and not the second" : "WRONG"));
+                "the restored copy has %s: %s"
+                        .formatted(
+                                found,
+                                good
+                                        ? "the first commit but not the second, as expected"
+                                        : "WRONG"));
         lab.restart(old);
         return good && back();
     }
@@ -100,7 +104,7 @@ final class BackupDemo {
             Await.until("clients to write", PATIENCE, () -> load.acknowledgedCount() > 100);
             Instant before = Instant.now().truncatedTo(ChronoUnit.MICROS);
             orders.drop();
-            Screen.say("clients write, and somebody has dropped the table");
+            Screen.say("dropped the table while clients write, to simulate a mistake");
             show(
                     "restore",
                     "--in-place",
@@ -117,8 +121,8 @@ final class BackupDemo {
         List<String> found = orders.live();
         boolean good = found.equals(List.of("first", "second"));
         Screen.say(
-                "clients write again through the same PgBouncer; the table has %s: %s"
-                        .formatted(found, good ? "as it was" : "WRONG"));
+                "clients are writing again through the same PgBouncer; the table has %s: %s"
+                        .formatted(found, good ? "as before the drop" : "WRONG"));
         return good;
     }
 
@@ -130,17 +134,17 @@ final class BackupDemo {
                         .plus(1, ChronoUnit.MINUTES);
         var time = due.atZone(ZoneOffset.UTC);
         String schedule = "%d %d * * *".formatted(time.getMinute(), time.getHour());
-        Screen.say("pgbaton apply: a backup is due at " + due);
+        Screen.say("pgbaton apply: scheduling a backup for " + due);
         LabAdoption.reapply(lab, text -> text.replace("0 2 * * *", schedule));
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
         var key = BackupKeys.run(LabClusterFile.CLUSTER, RunKind.BACKUP);
         Await.until(
-                "the backup that is due at " + due,
+                "the backup scheduled for " + due,
                 PATIENCE,
                 () -> etcd.get(key).filter(BackupRun::over).isPresent());
         BackupRun run = etcd.get(key).orElseThrow();
         Screen.say(
-                "backup %s, asked for by the %s: %s"
+                "backup %s, requested by the %s: %s"
                         .formatted(
                                 run.state() == BackupRun.State.DONE ? "done" : "FAILED",
                                 run.author(),

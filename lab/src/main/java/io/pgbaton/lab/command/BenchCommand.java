@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "bench",
         mixinStandardHelpOptions = true,
         description =
-                "Measures what clients notice when the write role moves, and what pgbaton costs.",
+                "Measure the downtime of failovers and switchovers, and pgbaton's resource usage.",
         subcommands = RestCommand.class)
 public final class BenchCommand {
     static final int CONNECTIONS = 4;
@@ -111,7 +111,7 @@ public final class BenchCommand {
             boolean good = outcomes.stream().allMatch(o -> o.good() && o.moved());
             if (!good) {
                 Screen.say(
-                        "not every run ended well; logs: "
+                        "at least one run failed; logs: "
                                 + RunFolder.seenFromOutside(lab.run().logs()));
             }
             return good ? 0 : 1;

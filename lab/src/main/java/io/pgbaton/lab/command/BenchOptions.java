@@ -28,14 +28,16 @@ final class BenchOptions {
 
     @Option(
             names = "--dns-down",
-            description = "Declare all servers by host name, and let DNS answer no query.")
+            description =
+                    "Declare all servers by host name, and make DNS stop responding before the failure.")
     private boolean dnsDown;
 
     @Option(
             names = "--silence",
             paramLabel = "3000ms",
             converter = Milliseconds.class,
-            description = "Set failover.silence.")
+            description =
+                    "Set failover.silence, the time after which a silent primary counts as failed.")
     private int silence = DEFAULT_MILLIS;
 
     @Option(
@@ -54,7 +56,7 @@ final class BenchOptions {
      */
     void check() {
         if (runs < 1) {
-            throw new LabFailure("--runs " + runs + " measures nothing", "Give 1 or more.");
+            throw new LabFailure("--runs " + runs + " is out of range", "Specify 1 or more.");
         }
         requireLongEnough("--silence", silence);
         requireLongEnough("--wal-receiver-timeout", walReceiverTimeout);
@@ -65,7 +67,7 @@ final class BenchOptions {
         if (millis < LEAST_MILLIS) {
             throw new LabFailure(
                     "%s %dms is too short".formatted(option, millis),
-                    "Give " + LEAST_MILLIS + "ms or more.");
+                    "Specify " + LEAST_MILLIS + "ms or more.");
         }
     }
 

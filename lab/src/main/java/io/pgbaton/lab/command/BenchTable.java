@@ -22,12 +22,12 @@ final class BenchTable {
                 + Stream.of(BenchFigures.values())
                         .map(figure -> "%17s".formatted(figure.key()))
                         .collect(Collectors.joining())
-                + "  ended";
+                + "  result";
     }
 
     static String line(int run, DrillOutcome outcome) {
         return row(Integer.toString(run), figure -> figure.of(outcome))
-                + (outcome.good() && outcome.moved() ? "  well" : "  BADLY");
+                + (outcome.good() && outcome.moved() ? "  ok" : "  FAILED");
     }
 
     static List<String> summary(List<DrillOutcome> outcomes) {

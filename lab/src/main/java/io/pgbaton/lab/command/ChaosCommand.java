@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
         name = "chaos",
         mixinStandardHelpOptions = true,
         description = {
-            "Breaks the lab at random while clients work, and judges what they were told.",
-            "The same seed breaks the same things again. docs/chaos.md tells the kinds of faults."
+            "Inject random faults into a lab while clients read and write, and check for lost writes.",
+            "The same seed repeats the same faults. See docs/chaos.md for the kinds of faults."
         })
 public final class ChaosCommand implements Callable<Integer> {
     @Mixin private LabOptions options = new LabOptions();
@@ -36,29 +36,35 @@ public final class ChaosCommand implements Callable<Integer> {
             names = "--faults",
             paramLabel = "N",
             defaultValue = "12",
-            description = "How many faults (default: ${DEFAULT-VALUE}).")
+            description = "Number of faults to inject (default: ${DEFAULT-VALUE}).")
     private int faults;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Plans as before (default: any).")
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            description = "Repeat the faults of the run with this seed (default: random).")
     private @Nullable Long seed;
 
     @Option(
             names = "--only",
             paramLabel = "KIND",
             split = ",",
-            description = "Of these kinds only (default: of all).")
+            description = "Inject only these kinds of faults (default: all).")
     private List<String> only = List.of();
 
     @Option(
             names = "--pairs",
             paramLabel = "PERCENT",
             description = {
-                "So many rounds of a hundred have two faults at a time, every kind with each that it",
-                "goes with in turn (default: some rounds, by chance)."
+                "Inject two simultaneous faults in this percentage of the rounds, cycling through all",
+                "possible pairs (default: in some randomly chosen rounds)."
             })
     private @Nullable Integer pairs;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Writes the results there.")
+    @Option(
+            names = "--json",
+            paramLabel = "FILE",
+            description = "Write the results to FILE as JSON.")
     private @Nullable Path json;
 
     @Override
@@ -92,7 +98,7 @@ public final class ChaosCommand implements Callable<Integer> {
 
     private String verdict(ChaosReport report, FaultPlan plan) {
         if (!report.violations().isEmpty()) {
-            return "%d violations; the same again: %s"
+            return "%d violations; to repeat this run: %s"
                     .formatted(report.violations().size(), again(plan));
         }
         if (report.rounds().isEmpty()) {
@@ -112,7 +118,7 @@ public final class ChaosCommand implements Callable<Integer> {
     private static void interrupted(ChaosRun run, ChaosReporter reporter) {
         run.stop();
         if (!reporter.finished()) {
-            Screen.say("interrupted; this is what came of it so far");
+            Screen.say("interrupted; results so far:");
             reporter.finish(run.report());
         }
     }
@@ -131,15 +137,15 @@ public final class ChaosCommand implements Callable<Integer> {
     private FaultPlan plan() {
         options.requireWhole("chaos");
         if (faults < 1) {
-            throw new LabFailure("--faults " + faults + " breaks nothing", "Give 1 or more.");
+            throw new LabFailure("--faults " + faults + " is out of range", "Specify 1 or more.");
         }
         if (pairs != null && (pairs < 0 || pairs > 100)) {
-            throw new LabFailure("--pairs " + pairs + " is no share", "Give 0 to 100.");
+            throw new LabFailure("--pairs " + pairs + " is not a percentage", "Specify 0 to 100.");
         }
         if (options.nodes() < 3 || options.nodes() > 4) {
             throw new LabFailure(
-                    "chaos on %d nodes is not judged".formatted(options.nodes()),
-                    "Give --nodes 3 or --nodes 4.");
+                    "chaos does not support %d nodes".formatted(options.nodes()),
+                    "Use --nodes 3 or --nodes 4.");
         }
         List<FaultKind> kinds =
                 only.isEmpty()
@@ -156,8 +162,8 @@ public final class ChaosCommand implements Callable<Integer> {
                 .orElseThrow(
                         () ->
                                 new LabFailure(
-                                        "there is no fault '" + label + "'",
-                                        "There are: "
+                                        "unknown kind of fault '" + label + "'",
+                                        "Available kinds: "
                                                 + Arrays.stream(FaultKind.values())
                                                         .map(FaultKind::label)
                                                         .collect(Collectors.joining(", "))));

@@ -24,7 +24,7 @@ record ChaosProgress(FaultPlan plan) {
         Duration left = each.multipliedBy(plan.rounds().size() - rounds);
         return String.format(
                 Locale.ROOT,
-                "%d of %d faults in %s, %.1f s a round, about %s to go",
+                "%d of %d faults in %s, %.1f s per round, about %s to go",
                 faults,
                 plan.size(),
                 text(elapsed),

@@ -45,7 +45,7 @@ final class ChaosReporter implements ChaosListener {
             begun = true;
             begin = System.nanoTime();
         }
-        Screen.say("clients begin, and things break");
+        Screen.say("starting the clients and injecting faults");
     }
 
     @Override
@@ -54,7 +54,7 @@ final class ChaosReporter implements ChaosListener {
         ChaosTable.line(result).forEach(Screen::show);
         if (!result.clean()) {
             result.violations().forEach(violation -> Screen.detail(violation.toString()));
-            Screen.detail("kept: " + RunFolder.seenFromOutside(result.folder()));
+            Screen.detail("history and violations: " + RunFolder.seenFromOutside(result.folder()));
         }
         Duration elapsed = Duration.ofNanos(System.nanoTime() - begin);
         Screen.detail(progress.after(result.number(), elapsed));
@@ -82,7 +82,7 @@ final class ChaosReporter implements ChaosListener {
         }
         write(report);
         ChaosTable.of(report).forEach(Screen::show);
-        report.atEnd().forEach(violation -> Screen.say("besides: " + violation));
+        report.atEnd().forEach(violation -> Screen.say("additional violation: " + violation));
     }
 
     /** Returns whether {@link #finish} has been called. */

@@ -23,7 +23,7 @@ final class ChaosTable {
     static List<String> line(RoundResult round) {
         List<String> lines = new ArrayList<>();
         lines.add(
-                "%4d  %-9s gap %6d ms, direct %6d ms, whole after %s  %s%s%s"
+                "%4d  %-9s gap %6d ms, direct %6d ms, healthy after %s  %s%s%s"
                         .formatted(
                                 round.number(),
                                 round.outcome().name().toLowerCase(Locale.ROOT),

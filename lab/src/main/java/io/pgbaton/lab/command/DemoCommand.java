@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
-        description = "Starts everything, kills the primary's host under load, tells what happens.")
+        description = "Start a lab, kill the primary's host under load, and show the failover.")
 public final class DemoCommand implements Callable<Integer> {
     private static final Duration CALM = Duration.ofSeconds(15);
     private static final int CONNECTIONS = 4;
@@ -27,30 +27,32 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Mixin private LabOptions options = new LabOptions();
 
-    @Option(names = "--keep", description = "Leaves everything running.")
+    @Option(names = "--keep", description = "Leave the lab running after the demo.")
     private boolean keep;
 
     @Option(
             names = "--engine",
             paramLabel = "streaming|patroni",
             description =
-                    "Who runs the nodes: pgbaton (default), or Patroni, behind pgpool-II and PgBouncer.")
+                    "Manage the nodes with pgbaton (streaming, the default), or with Patroni behind pgpool-II and PgBouncer.")
     private ClusterSpec.Engine engine = ClusterSpec.Engine.STREAMING;
 
     @Option(
             names = "--backup",
-            description = "Tells of a backup, a failover, a drill and a restore in its place.")
+            description =
+                    "Run the backup demo: a backup, a failover, a restore drill and point-in-time recovery.")
     private boolean backup;
 
     @Option(
             names = "--upgrade",
-            description = "Moves to the next major version under load in its place, and back.")
+            description =
+                    "Run the upgrade demo: switch to the next major version under load, and back.")
     private boolean upgrade;
 
     @Option(
             names = "--sites",
             description =
-                    "Moves to a second data centre and back in its place, then loses the first.")
+                    "Run the two-site demo: switch over to a second data center and back, then lose the first.")
     private boolean sites;
 
     @Override
@@ -60,12 +62,13 @@ public final class DemoCommand implements Callable<Integer> {
         boolean patroni = engine == ClusterSpec.Engine.PATRONI;
         if (patroni && backup) {
             throw new LabFailure(
-                    "--backup tells of plain streaming replication only",
-                    "Leave --engine out, or --backup.");
+                    "--backup cannot be combined with --engine patroni",
+                    "Omit --engine or --backup.");
         }
         if (sites && (patroni || backup || upgrade)) {
             throw new LabFailure(
-                    "--sites is a story of its own", "Leave --engine, --backup and --upgrade out.");
+                    "--sites cannot be combined with another demo",
+                    "Omit --engine, --backup and --upgrade.");
         }
         Lab lab =
                 sites
@@ -81,7 +84,7 @@ public final class DemoCommand implements Callable<Integer> {
             if (keep) {
                 lab.keep();
                 kept = true;
-                Screen.say("everything is left running. Look around:");
+                Screen.say("the lab is still running. To explore it:");
                 LabTour.print(lab);
             }
             return good ? 0 : 1;
@@ -100,7 +103,7 @@ public final class DemoCommand implements Callable<Integer> {
     private boolean tell(Lab lab) throws InterruptedException {
         options.adopt(lab, "15m");
         Screen.show(LabAdoption.cli(lab, "status"));
-        Screen.say("waiting until the JVMs that have just started leave the processors alone");
+        Screen.say("waiting for the newly started JVMs to become idle");
         lab.settle(CALM);
         return backup ? BackupDemo.tell(lab) : upgrade ? UpgradeDemo.tell(lab) : drill(lab);
     }

@@ -37,12 +37,12 @@ final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
 
     /** Returns a printer for a drill that kills the primary's host. */
     static EventPrinter ofFailover() {
-        return new EventPrinter("killing its whole host", "is dead");
+        return new EventPrinter("killing its host", "was killed");
     }
 
     /** Returns a printer for a drill that requests a switchover. */
     static EventPrinter ofSwitchover() {
-        return new EventPrinter("requesting a switchover", "is asked to hand over");
+        return new EventPrinter("requesting a switchover", "was asked to switch over");
     }
 
     @Override

@@ -14,7 +14,10 @@ import picocli.CommandLine.Option;
  */
 final class JsonFile {
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Writes the results there.")
+    @Option(
+            names = "--json",
+            paramLabel = "FILE",
+            description = "Write the results to FILE as JSON.")
     private @Nullable Path file;
 
     /**
@@ -34,7 +37,7 @@ final class JsonFile {
         }
         Path folder = path.toAbsolutePath().getParent();
         if (Files.isDirectory(path)) {
-            throw new LabFailure("--json " + path + " is a folder", "Name a file in it.");
+            throw new LabFailure("--json " + path + " is a directory", "Specify a file.");
         }
         if (folder == null || !Files.isDirectory(folder) || !Files.isWritable(folder)) {
             throw new LabFailure(
@@ -42,8 +45,8 @@ final class JsonFile {
                             + path
                             + " cannot be written: "
                             + folder
-                            + " is no folder to write in",
-                    "Make it, or name another.");
+                            + " is not a writable directory",
+                    "Create the directory, or choose another path.");
         }
     }
 

@@ -13,11 +13,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "lab",
         mixinStandardHelpOptions = true,
-        description = "Starts, shows, breaks and ends a lab of real servers on this machine.")
+        description =
+                "Start, inspect and stop a local test cluster (the lab), and inject failures into it.")
 public final class LabCommand {
     private static final Duration CALM = Duration.ofSeconds(5);
 
-    @Command(description = "Starts everything and leaves it running.")
+    @Command(description = "Start a lab and leave it running.")
     int up(@Mixin LabOptions options) {
         Labs.requireNone();
         Lab lab = options.start();
@@ -30,12 +31,12 @@ public final class LabCommand {
             lab.close();
             throw e;
         }
-        Screen.say("the lab is up. Look around:");
+        Screen.say("the lab is up. To explore it:");
         LabTour.print(lab);
         return 0;
     }
 
-    @Command(description = "Ends the running lab; its logs stay.")
+    @Command(description = "Stop the running lab and delete its data. The logs are kept.")
     int down() {
         Lab lab = Labs.require();
         lab.close();
@@ -43,7 +44,7 @@ public final class LabCommand {
         return 0;
     }
 
-    @Command(description = "Shows the hosts of the running lab.")
+    @Command(description = "List the hosts of the running lab, with their state and log file.")
     int status() {
         Lab lab = Labs.require();
         for (String host : lab.hosts()) {
@@ -56,37 +57,37 @@ public final class LabCommand {
         return 0;
     }
 
-    @Command(description = "Kills everything on a host at once.")
+    @Command(description = "Kill all processes of a host at once.")
     int kill(@Parameters(paramLabel = "HOST") String host) {
-        return act(() -> Labs.require().kill(host), host + " is dead");
+        return act(() -> Labs.require().kill(host), host + " was killed");
     }
 
-    @Command(description = "Makes a host hang.")
+    @Command(description = "Suspend all processes of a host.")
     int freeze(@Parameters(paramLabel = "HOST") String host) {
-        return act(() -> Labs.require().freeze(host), host + " hangs");
+        return act(() -> Labs.require().freeze(host), host + " is frozen");
     }
 
-    @Command(description = "Lets a frozen host go on.")
+    @Command(description = "Resume a frozen host.")
     int thaw(@Parameters(paramLabel = "HOST") String host) {
-        return act(() -> Labs.require().thaw(host), host + " goes on");
+        return act(() -> Labs.require().thaw(host), host + " has resumed");
     }
 
-    @Command(description = "Makes a host vanish from the network.")
+    @Command(description = "Disconnect a host by dropping all packets from and to it.")
     int cut(@Parameters(paramLabel = "HOST") String host) {
-        return act(() -> Labs.require().cut(host), host + " is cut off");
+        return act(() -> Labs.require().cut(host), host + " is disconnected");
     }
 
-    @Command(description = "Brings a host back to the network.")
+    @Command(description = "Reconnect a host that was disconnected with cut.")
     int heal(@Parameters(paramLabel = "HOST") String host) {
-        return act(() -> Labs.require().heal(host), host + " is back on the network");
+        return act(() -> Labs.require().heal(host), host + " is reconnected");
     }
 
-    @Command(description = "Starts what is down on a host.")
+    @Command(description = "Start the stopped servers of a host.")
     int start(@Parameters(paramLabel = "HOST") String host) {
-        return act(() -> Labs.require().start(host), host + " runs");
+        return act(() -> Labs.require().start(host), host + " is running");
     }
 
-    @Command(description = "Ends a host's servers in good order.")
+    @Command(description = "Shut down the servers of a host cleanly.")
     int stop(@Parameters(paramLabel = "HOST") String host) {
         return act(() -> Labs.require().stop(host), host + " is stopped");
     }

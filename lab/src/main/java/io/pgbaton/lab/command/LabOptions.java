@@ -13,31 +13,37 @@ import picocli.CommandLine.Option;
 
 /** The options shared by the commands that start a lab. */
 final class LabOptions {
-    @Option(names = "--nodes", paramLabel = "3|4", description = "PostgreSQL nodes (default: 3).")
+    @Option(
+            names = "--nodes",
+            paramLabel = "3|4",
+            description = "Number of PostgreSQL nodes (default: 3).")
     private int nodes = 3;
 
-    @Option(names = "--colocated", description = "Puts etcd's members on the database hosts.")
+    @Option(names = "--colocated", description = "Run the etcd members on the database hosts.")
     private boolean colocated;
 
-    @Option(names = "--no-services", description = "Starts the servers without pgbaton's services.")
+    @Option(
+            names = "--no-services",
+            description = "Start only the servers, without pgbaton's services.")
     private boolean withoutServices;
 
     @Option(
             names = "--tls",
-            description = "Gives every host a certificate; etcd and Kafka let nobody in without.")
+            description =
+                    "Create certificates for all hosts, and require authentication for etcd and Kafka.")
     private boolean tls;
 
     @Option(
             names = "--regions",
             paramLabel = "80ms",
             converter = Milliseconds.class,
-            description = "Puts the hosts into three regions with such a round trip between them.")
+            description = "Simulate three regions with this round-trip time between them.")
     private int roundTrip;
 
     @Option(
             names = "--postgres",
             paramLabel = "17|18",
-            description = "PostgreSQL's major version (default: 17).")
+            description = "PostgreSQL major version (default: 17).")
     private int postgres = PostgresPrograms.USUAL;
 
     /**
@@ -51,8 +57,7 @@ final class LabOptions {
             case PostgresPrograms.NEXT -> builder.with(LabPlan.Extra.POSTGRES_18);
             default ->
                     throw new LabFailure(
-                            "--postgres " + postgres + ": the toolbox has two versions",
-                            "Give 17 or 18.");
+                            "--postgres " + postgres + " is not supported", "Specify 17 or 18.");
         };
     }
 
@@ -92,8 +97,8 @@ final class LabOptions {
     void requireWhole(String command) {
         if (!whole()) {
             throw new LabFailure(
-                    command + " needs pgbaton's services, and etcd on hosts of its own",
-                    "Leave --colocated, --no-services and --regions out.");
+                    command + " needs pgbaton's services, dedicated etcd hosts, and no regions",
+                    "Omit --colocated, --no-services and --regions.");
         }
     }
 
@@ -105,7 +110,8 @@ final class LabOptions {
     void requireServices() {
         if (withoutServices) {
             throw new LabFailure(
-                    "nobody fails over without pgbaton's services", "Leave --no-services out.");
+                    "this command needs pgbaton's services, which perform the failover",
+                    "Omit --no-services.");
         }
     }
 
@@ -117,7 +123,8 @@ final class LabOptions {
     void requireRegions() {
         if (roundTrip == 0) {
             throw new LabFailure(
-                    "this lab has no regions that could be lost", "Add --regions 80ms.");
+                    "simulating the loss of a region needs a lab with regions",
+                    "Add --regions 80ms.");
         }
     }
 
@@ -133,8 +140,8 @@ final class LabOptions {
     private Lab start(int gateways, boolean names) {
         if (nodes < 3 || nodes > 4) {
             throw new LabFailure(
-                    "--nodes " + nodes + ": these commands need three PostgreSQL nodes or four",
-                    "Give 3 or 4.");
+                    "--nodes " + nodes + ": this command needs 3 or 4 PostgreSQL nodes",
+                    "Specify 3 or 4.");
         }
         long begin = System.nanoTime();
         Screen.say(
@@ -181,7 +188,8 @@ final class LabOptions {
         if (!first.recording()) {
             return first;
         }
-        Screen.say("this lab is for the JVMs to learn from, once per build; the next one counts");
+        Screen.say(
+                "this lab only records the JVMs' AOT caches (once per build); a second lab follows for the actual run");
         try (first) {
             adopt(first, "0s");
             Health.await(first);
@@ -203,7 +211,7 @@ final class LabOptions {
             Screen.say("pgbaton apply -f cluster.yaml");
             LabAdoption.adopt(lab, blockAfter);
             Screen.say(
-                    "the cluster is adopted after %.1f s"
+                    "the cluster was adopted after %.1f s"
                             .formatted((System.nanoTime() - begin) / 1e9));
         }
     }

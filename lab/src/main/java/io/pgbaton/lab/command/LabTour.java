@@ -15,19 +15,18 @@ final class LabTour {
 
     static void print(Lab lab) {
         if (lab.hosts().contains("gateway-1")) {
-            Screen.detail(
-                    "%-35s the page to open in a browser".formatted(GatewayForward.open(lab)));
+            Screen.detail("%-35s open this page in a browser".formatted(GatewayForward.open(lab)));
             if (lab.certificates().made()) {
                 Screen.detail(
-                        "%-35s it takes any user, and as the password what stands in %s"
+                        "%-35s log in with any user name, and the password in %s"
                                 .formatted("", token(lab)));
             }
         }
-        Screen.detail("./pgbaton status                    the cluster as pgbaton sees it");
-        Screen.detail("./pgbaton events --follow           what happens, as it happens");
-        Screen.detail("./pgbaton lab status                hosts and their logs");
+        Screen.detail("./pgbaton status                    show the cluster's state");
+        Screen.detail("./pgbaton events --follow           show events as they occur");
+        Screen.detail("./pgbaton lab status                list the hosts and their logs");
         Screen.detail(
-                "./pgbaton lab kill pg1              break something (freeze, cut, start...)");
+                "./pgbaton lab kill pg1              kill a host (also: freeze, cut, start...)");
         Screen.detail(
                 "./pgbaton toolbox psql \"host=127.0.0.21 port=6432 dbname=orders user=app"
                         + " password=$(cat "
@@ -37,7 +36,7 @@ final class LabTour {
             Screen.detail("%s at %s:5432".formatted(node.name(), node.address()));
         }
         Screen.detail("logs: " + RunFolder.seenFromOutside(lab.run().logs()));
-        Screen.detail("./pgbaton lab down                  ends it");
+        Screen.detail("./pgbaton lab down                  stop the lab");
     }
 
     private static Path token(Lab lab) {

@@ -15,7 +15,7 @@ final class Milliseconds implements ITypeConverter<Integer> {
         Matcher form = FORM.matcher(text.strip());
         if (!form.matches()) {
             throw new TypeConversionException(
-                    "'" + text + "' is no time in milliseconds, as 80ms is");
+                    "'" + text + "' is not a duration in milliseconds, such as 80ms");
         }
         return Integer.valueOf(form.group(1));
     }

@@ -47,7 +47,7 @@ final class PatroniDemo {
         Screen.say("pgbaton apply -f cluster.yaml");
         LabAdoption.adopt(lab, "0s");
         Screen.show(LabAdoption.cli(lab, "status"));
-        Screen.say("waiting until the JVMs that have just started leave the processors alone");
+        Screen.say("waiting for the newly started JVMs to become idle");
         lab.settle(CALM);
         boolean moved =
                 drill(
@@ -56,11 +56,7 @@ final class PatroniDemo {
                         SwitchoverOrder::carryOut,
                         EventPrinter::ofSwitchover);
         boolean failedOver =
-                drill(
-                        lab,
-                        "killing the whole host of the primary",
-                        Lab::kill,
-                        EventPrinter::ofFailover);
+                drill(lab, "killing the primary's host", Lab::kill, EventPrinter::ofFailover);
         Screen.show(LabAdoption.cli(lab, "status"));
         return moved && failedOver;
     }

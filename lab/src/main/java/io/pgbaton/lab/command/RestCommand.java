@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "rest",
         mixinStandardHelpOptions = true,
         description = {
-            "Measures what pgbaton and the servers cost while nothing happens, then kills the",
+            "Measure the idle CPU and memory usage of pgbaton and the servers, then kill the",
             "primary's host under load."
         })
 final class RestCommand implements Callable<Integer> {
@@ -34,7 +34,7 @@ final class RestCommand implements Callable<Integer> {
     @Option(
             names = "--clusters",
             paramLabel = "N",
-            description = "How many clusters; all but the first are small (default: 1).")
+            description = "Number of clusters; all but the first have small nodes (default: 1).")
     private String clusters = "1";
 
     @Mixin private final JsonFile json = new JsonFile();
@@ -54,14 +54,14 @@ final class RestCommand implements Callable<Integer> {
             results.add(measure(lab, List.of()));
             if (wanted > 1) {
                 results.add(measure(lab, startFurther(lab, wanted)));
-                Screen.say("each further cluster costs");
+                Screen.say("resource usage of each additional cluster:");
                 RestTable.of(RestResult.eachFurther(results)).forEach(Screen::show);
             }
             json.write(() -> RestJson.write(lab.plan(), services, results));
             boolean good = results.stream().allMatch(RestResult::good);
             if (!good) {
                 Screen.say(
-                        "not everything went well; logs: "
+                        "a measurement or failover failed; logs: "
                                 + RunFolder.seenFromOutside(lab.run().logs()));
             }
             return good ? 0 : 1;
@@ -73,24 +73,25 @@ final class RestCommand implements Callable<Integer> {
         int number = clusters.matches("\\d{1,3}") ? Integer.parseInt(clusters) : 0;
         if (number < 1 || number > MOST) {
             throw new LabFailure(
-                    "--clusters " + clusters + ": give a number from 1 to " + MOST, "");
+                    "--clusters " + clusters + ": specify a number from 1 to " + MOST, "");
         }
         return number;
     }
 
     private static RestResult measure(Lab lab, List<SmallCluster> further) {
-        Screen.say("waiting until nothing happens, then measuring for a minute");
+        Screen.say("waiting until the lab is idle, then measuring for a minute");
         Rest rest = new RestMeasurement(lab, further).take();
         String clusters = rest.clusters() == 1 ? "1 cluster" : rest.clusters() + " clusters";
-        Screen.say("at rest, with " + clusters);
+        Screen.say("idle resource usage with " + clusters);
         RestTable.of(rest.costs()).forEach(Screen::show);
         if (!rest.moved().isEmpty()) {
             Screen.say(
-                    "this was no rest: the primary changed in " + String.join(", ", rest.moved()));
+                    "the measurement is invalid, because the primary changed in "
+                            + String.join(", ", rest.moved()));
         }
         DrillOutcome failover = BenchCommand.failOverFromHealth(lab);
         Screen.say(
-                "the host of %s was killed: writes were away for %d ms, with %s"
+                "the host of %s was killed: the write gap was %d ms, with %s"
                         .formatted(
                                 failover.oldPrimary(),
                                 failover.load().writeGap().toMillis(),

@@ -31,8 +31,8 @@ final class SitesDemo {
     static Lab start(LabOptions options) {
         if (!options.plain() || options.nodes() != 3) {
             throw new LabFailure(
-                    "this story has its own hosts: three nodes at one site, two at the other",
-                    "Leave --nodes, --colocated, --regions and --tls out.");
+                    "the two-site demo has a fixed layout: three nodes at one site, and two at the other",
+                    "Omit --nodes, --colocated, --regions and --tls.");
         }
         Screen.say(
                 "starting two sites, %d ms apart: a with 3 PostgreSQL nodes, b with 2; each with etcd, PgBouncer, 3 services"
@@ -52,7 +52,7 @@ final class SitesDemo {
     private boolean told() {
         Screen.say("at each site: pgbaton apply -f cluster.yaml --site NAME");
         cluster.adopt();
-        Screen.say("waiting until the JVMs that have just started leave the processors alone");
+        Screen.say("waiting for the newly started JVMs to become idle");
         lab.settle(CALM);
         try (SiteClients clients = SiteClients.at(lab, Site.values())) {
             clients.awaitWrites();
@@ -73,7 +73,7 @@ final class SitesDemo {
         PlannedMove move = PlannedMove.to(site, cluster);
         Screen.show(move.told());
         Screen.say(
-                "%s; %d of %d acknowledged writes are lost"
+                "%s; %d of %d acknowledged writes were lost"
                         .formatted(
                                 move.clients().sentence(),
                                 move.lost().size(),
@@ -86,7 +86,7 @@ final class SitesDemo {
     private void disaster() {
         try (SiteClients clients = SiteClients.at(lab, Site.A)) {
             clients.awaitWrites();
-            Screen.say("cutting the link, and a little later killing all hosts of site a");
+            Screen.say("cutting the link between the sites, then killing all hosts of site a");
             lab.sites().cutLink();
             clients.awaitWrites();
             lab.sites().kill(Site.A);
@@ -102,19 +102,19 @@ final class SitesDemo {
                     "b");
             int lost = clients.lostOn(primary()).size();
             Screen.say(
-                    "%d of %d acknowledged writes are lost: commits do not wait for the other site"
+                    "%d of %d acknowledged writes were lost, because replication between the sites is asynchronous"
                             .formatted(lost, clients.report(System.nanoTime()).acknowledged()));
         }
     }
 
     private boolean returned() {
         try (SiteClients clients = SiteClients.at(lab, Site.B)) {
-            Screen.say("clients write at site b; the link is back, and site a boots");
+            Screen.say("clients write at site b; restoring the link and booting site a");
             lab.sites().healLink();
             lab.sites().boot(Site.A);
             String primary = cluster.awaitWhole().primary();
             Await.until(
-                    "site a to tell that its nodes follow",
+                    "site a to report that its nodes replicate from the new primary",
                     CALM,
                     () ->
                             cluster.etcd(Site.A)
@@ -133,7 +133,7 @@ final class SitesDemo {
                                     .isPresent());
             int lost = clients.lostOn(lab.node(primary)).size();
             Screen.say(
-                    "all nodes follow %s; %d of the writes since the disaster are lost"
+                    "all nodes replicate from %s; %d of the writes since the disaster were lost"
                             .formatted(primary, lost));
             return Site.B.has(primary) && lost == 0;
         }

@@ -14,11 +14,11 @@ final class Summary {
     static void print(DrillOutcome outcome, Path logs) {
         Figures figures = outcome.figures();
         Screen.say("summary");
-        row("write gap", millis(outcome.load().writeGap()) + " without any acknowledgement");
+        row("write gap", millis(outcome.load().writeGap()) + " without any acknowledged write");
         row("worst connection", millis(outcome.load().worstConnectionGap()));
         row(
                 "failed statements",
-                "%d on %d connections, %d failed connects"
+                "%d on %d connections, %d failed connection attempts"
                         .formatted(
                                 outcome.load().failedStatements(),
                                 outcome.load().connections(),
@@ -50,9 +50,9 @@ final class Summary {
         row("seal", figure(figures.seal()));
         row("pools", figure(figures.pools()));
         if (outcome.good()) {
-            Screen.say("all is well: one writable node, a new epoch sealed, no write lost");
+            Screen.say("success: one writable node, a new epoch sealed, no write lost");
         } else {
-            Screen.say("this did not end well; logs: " + logs);
+            Screen.say("the demo failed; logs: " + logs);
         }
     }
 

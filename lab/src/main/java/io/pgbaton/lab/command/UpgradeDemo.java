@@ -40,7 +40,7 @@ final class UpgradeDemo {
     }
 
     private boolean told() {
-        Screen.say("each host gets PostgreSQL 18 and its configuration, as from its packages");
+        Screen.say("configuring PostgreSQL 18 on each host, as its packages would");
         lab.nodes().forEach(node -> new OtherMajor(node).configure());
         PostgresServer primary = lab.primary().orElseThrow();
         Screen.say("pgbaton major-upgrade grants | psql");

@@ -86,12 +86,12 @@ public final class Distance implements AutoCloseable {
         Process process =
                 processes.start(SERVER, SERVER, Launch.asRoot(command).with(Priority.AWAITED), log);
         Await.until(
-                "the way between hosts that are far (log: " + log + ")",
+                "the latency simulator to start (log: " + log + ")",
                 START,
                 () -> {
                     if (!process.isAlive()) {
                         throw new LabFailure(
-                                "the way between hosts that are far is closed", "See " + log + ".");
+                                "the latency simulator exited during startup", "See " + log + ".");
                     }
                     return carrier();
                 });
@@ -190,7 +190,7 @@ public final class Distance implements AutoCloseable {
         } catch (IOException e) {
             throw new LabFailure(
                     "cannot set " + file + " to " + value,
-                    "Regions need root and a network of the lab's own.",
+                    "Simulating regions needs root and the lab's own network namespace.",
                     e);
         }
     }

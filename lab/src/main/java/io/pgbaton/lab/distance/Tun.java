@@ -52,7 +52,7 @@ final class Tun {
             request.setString(0, device);
             request.set(JAVA_SHORT, NAME_SIZE, PACKETS_ONLY);
             if (file < 0 || (int) IOCTL.invokeExact(file, (long) SET_DEVICE, request) < 0) {
-                throw new IOException("cannot take hold of the device " + device);
+                throw new IOException("cannot attach to the TUN device " + device);
             }
             return new Tun(file);
         } catch (IOException e) {
@@ -67,7 +67,7 @@ final class Tun {
         try {
             long length = (long) READ.invokeExact(file, in, (long) LONGEST);
             if (length < 0) {
-                throw new IllegalStateException("the device is gone");
+                throw new IllegalStateException("cannot read from the TUN device");
             }
             return in.asSlice(0, length).toArray(JAVA_BYTE);
         } catch (RuntimeException e) {

@@ -147,7 +147,7 @@ public final class FailoverDrill implements AutoCloseable {
                         .orElseThrow(
                                 () ->
                                         new LabFailure(
-                                                "no topology is in etcd: the cluster was not adopted",
+                                                "etcd has no topology: the cluster was not adopted",
                                                 "Logs: " + lab.run().logs()));
         long epoch = before.epoch().number();
         PostgresServer primary = lab.node(before.primary());
@@ -220,7 +220,7 @@ public final class FailoverDrill implements AutoCloseable {
 
     private boolean mended(long epoch) {
         try {
-            String what = "a new epoch to be sealed and the pool to follow";
+            String what = "a new epoch to be sealed and the pool to route to its primary";
             if (told) {
                 Await.until(what, PATIENCE, () -> Handover.told(heard, epoch));
             } else {

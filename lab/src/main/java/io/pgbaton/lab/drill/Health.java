@@ -27,7 +27,7 @@ public final class Health {
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
         int standbys = lab.nodes().size() - 1;
         Await.until(
-                "a whole cluster: %d voters, no change under way".formatted(standbys),
+                "a healthy cluster: %d voters, no change in progress".formatted(standbys),
                 PATIENCE,
                 INTERVAL,
                 () ->

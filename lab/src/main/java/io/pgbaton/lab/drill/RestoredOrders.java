@@ -45,7 +45,7 @@ public record RestoredOrders(Lab lab) {
     /** Waits until the primary has the named row and accepts writes. */
     public void await(String name) {
         Await.until(
-                "the primary to take commits",
+                "the primary to accept writes",
                 PATIENCE,
                 () -> {
                     try (Connection connection = connection();
@@ -114,11 +114,13 @@ public record RestoredOrders(Lab lab) {
 
     private Connection connection() throws SQLException {
         return lab.primary()
-                .orElseThrow(() -> new LabFailure("no node takes writes", "Wait for a failover."))
+                .orElseThrow(
+                        () -> new LabFailure("no single node is writable", "Wait for a failover."))
                 .connect(Role.APP, "orders");
     }
 
     private static LabFailure failure(SQLException e) {
-        return new LabFailure("the primary refuses: " + e.getMessage(), "See its log.", e);
+        return new LabFailure(
+                "a statement failed on the primary: " + e.getMessage(), "See its log.", e);
     }
 }

@@ -48,7 +48,7 @@ public final class GatewayForward {
                         NAME,
                         Launch.asRoot(command(self, port, lab.checkout())),
                         lab.run().log(NAME));
-        Await.until("the door to the gateway", SOON, () -> Files.exists(port));
+        Await.until("the port forwarding to the gateway", SOON, () -> Files.exists(port));
         try {
             return address(lab, "127.0.0.1", Integer.parseInt(Files.readString(port)));
         } catch (IOException e) {

@@ -39,8 +39,9 @@ public final class Await {
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new LabFailure(
-                        "waited %d s in vain for %s".formatted(patience.toSeconds(), what.get()),
-                        "Is this machine overloaded? Else the logs tell more.");
+                        "timed out after %d s waiting for %s"
+                                .formatted(patience.toSeconds(), what.get()),
+                        "Check whether this machine is overloaded, and see the logs.");
             }
             LockSupport.parkNanos(interval.toNanos());
             if (Thread.currentThread().isInterrupted()) {

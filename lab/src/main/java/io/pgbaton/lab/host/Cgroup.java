@@ -24,7 +24,7 @@ public record Cgroup(Path folder) {
             return this;
         } catch (IOException e) {
             throw new LabFailure(
-                    "cannot make the cgroup " + folder + ": " + e.getMessage(),
+                    "cannot create the cgroup " + folder + ": " + e.getMessage(),
                     "The lab needs root and a writable cgroup v2 hierarchy.",
                     e);
         }

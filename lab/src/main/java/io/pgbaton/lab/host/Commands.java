@@ -57,7 +57,7 @@ public final class Commands {
             int status = process.waitFor();
             if (status != 0) {
                 throw new LabFailure(
-                        "'%s' ended with status %d".formatted(String.join(" ", command), status),
+                        "'%s' exited with status %d".formatted(String.join(" ", command), status),
                         output.strip());
             }
             return output;

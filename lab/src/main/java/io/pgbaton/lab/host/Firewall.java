@@ -178,8 +178,8 @@ public final class Firewall {
     public void requireAllowed() {
         if (!allowed) {
             throw new LabFailure(
-                    "this lab runs on the machine's own network, whose rules are left alone",
-                    "Start it without --no-netns to cut wires, or to put them apart.");
+                    "this lab uses the machine's own network, whose firewall rules it never changes",
+                    "Start the lab without --no-netns to simulate network partitions or latency.");
         }
     }
 

@@ -46,7 +46,7 @@ public final class IdleProcessors {
         Ticks[] before = {now()};
         try {
             Await.until(
-                    "the machine to be calm",
+                    "the CPUs to be idle",
                     patience,
                     WINDOW,
                     () -> {

@@ -60,7 +60,7 @@ public final class RunCgroups {
     /** Kills all processes of the run at once, and deletes its cgroups. */
     public void destroy() {
         all.kill();
-        Await.until("the processes of run " + run + " to be gone", DEATH, () -> !all.populated());
+        Await.until("the processes of run " + run + " to exit", DEATH, () -> !all.populated());
         all.remove();
     }
 

@@ -193,7 +193,7 @@ public record RunFolder(Path folder) {
                     .toList()
                     .forEach(point -> Commands.run("umount", point));
         } catch (IOException e) {
-            throw failure("look at the mounts of", folder, e);
+            throw failure("list the mounts in", folder, e);
         }
     }
 
@@ -218,7 +218,7 @@ public record RunFolder(Path folder) {
     private static LabFailure failure(String verb, Path path, IOException e) {
         return new LabFailure(
                 "cannot %s %s: %s".formatted(verb, seenFromOutside(path), e.getMessage()),
-                "Is the disk full, or was this not started by ./pgbaton?",
+                "Check that the disk is not full, and that the lab was started with ./pgbaton.",
                 e);
     }
 }

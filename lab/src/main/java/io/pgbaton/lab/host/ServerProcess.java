@@ -127,7 +127,8 @@ public final class ServerProcess {
         } catch (NoSuchFileException | NumberFormatException e) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new LabFailure("cannot read " + pids.resolve(name), "Is the disk all right?", e);
+            throw new LabFailure(
+                    "cannot read " + pids.resolve(name), "Check the disk for errors.", e);
         }
     }
 

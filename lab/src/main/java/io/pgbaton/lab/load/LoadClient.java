@@ -175,8 +175,8 @@ public final class LoadClient implements AutoCloseable {
             statement.execute("CREATE TABLE IF NOT EXISTS " + TABLE + " (id bigint PRIMARY KEY)");
         } catch (SQLException e) {
             throw new LabFailure(
-                    "the load client cannot make its table: " + e.getMessage(),
-                    "Does the pool lead to a writable primary?",
+                    "the load client cannot create its table: " + e.getMessage(),
+                    "Check that the pool routes to a writable primary.",
                     e);
         }
     }

@@ -51,7 +51,7 @@ public record LoadReport(
 
     /** Returns a one-line summary of how long the clients waited and what failed. */
     public String sentence() {
-        return "clients waited for %d ms at most; %d statements and %d connects failed%s"
+        return "clients waited at most %d ms; %d statements and %d connection attempts failed%s"
                 .formatted(
                         worstConnectionGap.toMillis(),
                         failedStatements,

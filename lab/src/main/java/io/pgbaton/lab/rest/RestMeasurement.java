@@ -82,7 +82,7 @@ public final class RestMeasurement {
     private void awaitRest() {
         Map<String, Integer> busy = new LinkedHashMap<>(standbys);
         Await.until(
-                () -> "nothing to happen in " + String.join(", ", busy.keySet()),
+                () -> "these clusters to be idle: " + String.join(", ", busy.keySet()),
                 PATIENCE,
                 LOOK,
                 () -> {

@@ -62,7 +62,7 @@ public record AotCache(Path file, Path recording) {
         try {
             Files.createDirectories(file.getParent());
         } catch (IOException e) {
-            throw new LabFailure("cannot make " + file.getParent(), "Is the disk full?", e);
+            throw new LabFailure("cannot create " + file.getParent(), "Is the disk full?", e);
         }
         return List.of("-XX:AOTCacheOutput=" + recording, "-Xlog:aot=off", "-Xlog:cds=off");
     }
@@ -75,7 +75,7 @@ public record AotCache(Path file, Path recording) {
         } catch (NoSuchFileException e) {
             // The JVM did not exit cleanly; the next run records again.
         } catch (IOException e) {
-            throw new LabFailure("cannot keep " + file, "Is the disk full?", e);
+            throw new LabFailure("cannot save " + file, "Is the disk full?", e);
         }
     }
 

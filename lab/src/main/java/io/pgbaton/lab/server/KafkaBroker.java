@@ -149,7 +149,7 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
         try {
             return Files.move(work, storage);
         } catch (IOException e) {
-            throw new LabFailure("cannot keep " + storage, "Is the disk full?", e);
+            throw new LabFailure("cannot save " + storage, "Is the disk full?", e);
         }
     }
 

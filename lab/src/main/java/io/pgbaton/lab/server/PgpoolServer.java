@@ -135,7 +135,7 @@ public record PgpoolServer(
             "--node-id=" + PgpoolFiles.number(nodes.indexOf(node.address()))
         };
         // PCP is briefly unavailable at startup and after each command.
-        Await.until("pgpool to take " + command, SOON, () -> taken(whole));
+        Await.until("pgpool-II to accept " + command, SOON, () -> taken(whole));
     }
 
     private static boolean taken(String... command) {

@@ -102,7 +102,8 @@ record PostgresTemplate(String programs) {
         } catch (FileAlreadyExistsException e) {
             // Another lab created the template meanwhile. The same name means the same content.
         } catch (IOException e) {
-            throw new LabFailure("cannot make the database template: " + e, "Is the disk full?", e);
+            throw new LabFailure(
+                    "cannot create the database template: " + e, "Is the disk full?", e);
         } finally {
             Commands.run("rm", "-rf", work.toString());
         }

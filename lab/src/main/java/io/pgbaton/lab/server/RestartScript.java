@@ -24,10 +24,10 @@ public record RestartScript(
     private static final String TEXT =
             """
             #!/bin/sh
-            # restart NODE: stop, prepare, start. What fails is told on standard error and in the node's log.
+            # restart NODE: stop, prepare, start. Failures are reported on standard error and in the node's log.
             set -eu
             node=$1
-            # Like a service manager's job it goes on when whoever asked for it is gone.
+            # Like a service manager's job, the restart continues if the caller exits.
             if [ "${2-}" != job ]; then
                 told="%2$s/restart-$$"
                 mkfifo "$told"
@@ -39,7 +39,7 @@ public record RestartScript(
                 exit "$status"
             fi
             trap 'echo $? >&7' EXIT
-            # A server of another major version has that behind the name of its host.
+            # A server of another major version is named after its host, with the version as a suffix.
             case $node in
             *-[1-9][0-9]) host=${node%%-*} programs=/usr/lib/postgresql/${node##*-}/bin/ ;;
             *) host=$node programs=%6$s ;;
@@ -47,27 +47,27 @@ public record RestartScript(
             log="%1$s/$node.log"
             exec 3>&2 >>"$log" 2>&1
             etcd=%5$s
-            # At a site this goes on on the node's host: it dies with it, and is as far from the other site.
+            # With two sites, run on the node's host, to die with it and share its link to the other site.
             case $host in
             %9$s
             esac
-            # A coordinator's own priority is not for what it starts.
-            chrt --other -p 0 $$ || echo "restart of $node: keeps the priority of who asked for it"
+            # Do not inherit the coordinator's real-time priority.
+            chrt --other -p 0 $$ || echo "restart of $node: cannot reset the scheduling priority"
             fail() {
                 echo "restart of $node: $1"
                 echo "restart of $node: $1; see $log" >&3
                 exit 1
             }
-            # Process ids come round again: what is not on the node's host is another process.
+            # Process ids are reused, so a pid counts only if it is in the host's cgroup.
             runs() { [ -n "$pid" ] && grep -qx "$pid" "%7$s"; }
             last() { cat "%2$s/$node" 2>/dev/null; }
             before=$(last) || [ "$host" != "$node" ] || fail "it was never started in this lab"
-            # One at a time, as a supervisor has it: who has waited finds it done.
+            # Serialize restarts, as a supervisor does. A caller that had to wait finds the node restarted.
             exec 9>>"$log"
             flock 9
             pid=$(last) || pid=
             if [ "$pid" != "$before" ]; then
-                echo "restart of $node: somebody else has just done it"
+                echo "restart of $node: another process has just restarted it"
                 exit 0
             fi
             if runs; then

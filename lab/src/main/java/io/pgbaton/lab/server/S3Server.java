@@ -198,7 +198,8 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
                                 "-filer=" + ADDRESS + ":" + FILER));
         if (said.contains("error: ")) {
             throw new LabFailure(
-                    "the S3 server refuses: " + said.replaceFirst("(?s).*error: ", "").strip(),
+                    "the S3 server reported an error: "
+                            + said.replaceFirst("(?s).*error: ", "").strip(),
                     "Its log: " + RunFolder.seenFromOutside(run.log(name())));
         }
     }

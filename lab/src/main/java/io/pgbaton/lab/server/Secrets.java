@@ -89,7 +89,8 @@ public record Secrets(RunFolder run) {
         try {
             return Files.readString(file).strip();
         } catch (IOException e) {
-            throw new LabFailure("cannot read " + file, "Was the run tidied up?", e);
+            throw new LabFailure(
+                    "cannot read " + file, "The run directory may have been deleted.", e);
         }
     }
 

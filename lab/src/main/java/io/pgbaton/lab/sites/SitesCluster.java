@@ -67,8 +67,10 @@ public record SitesCluster(Lab lab) {
                 .orElseThrow(
                         () ->
                                 new LabFailure(
-                                        "site " + site.label() + " tells of no topology",
-                                        "Does its etcd run?"));
+                                        "cannot read the topology at site "
+                                                + site.label()
+                                                + " from etcd",
+                                        "Check that the site's etcd is running."));
     }
 
     /**

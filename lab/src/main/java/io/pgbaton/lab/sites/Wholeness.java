@@ -34,7 +34,7 @@ record Wholeness(SitesCluster cluster) {
     void await() {
         AtomicReference<String> last = new AtomicReference<>("");
         Await.until(
-                () -> "a whole cluster: " + last.get(),
+                () -> "a healthy cluster: " + last.get(),
                 PATIENCE,
                 INTERVAL,
                 () -> {
@@ -64,7 +64,7 @@ record Wholeness(SitesCluster cluster) {
         near.remove(topology.primary());
         return topology.pending() == null && topology.voters().equals(near)
                 ? Optional.empty()
-                : Optional.of("the voters are to be %s in %s".formatted(near, topology));
+                : Optional.of("the voters should be %s in %s".formatted(near, topology));
     }
 
     private Optional<String> ofNodes(Topology topology) {
@@ -73,7 +73,7 @@ record Wholeness(SitesCluster cluster) {
         List<String> writable = look.writable().stream().map(PostgresServer::name).toList();
         if (!writable.equals(List.of(topology.primary()))) {
             return Optional.of(
-                    "%s take writes, and the primary is %s"
+                    "%s are writable, but the primary is %s"
                             .formatted(writable, topology.primary()));
         }
         return lab.plan().nodeNames().stream()
@@ -83,14 +83,14 @@ record Wholeness(SitesCluster cluster) {
                 .findFirst()
                 .map(
                         slot ->
-                                "nobody streams from %s through %s"
+                                "no standby streams from %s through slot %s"
                                         .formatted(topology.primary(), slot));
     }
 
     private Optional<String> ofPools(Topology topology) {
         return Stream.of(Site.values())
-                .map(site -> "rw-%s leads to %s".formatted(site.label(), behindPool(site)))
-                .filter(found -> !found.endsWith(" leads to " + topology.primary()))
+                .map(site -> "rw-%s routes to %s".formatted(site.label(), behindPool(site)))
+                .filter(found -> !found.endsWith(" routes to " + topology.primary()))
                 .findFirst();
     }
 
@@ -103,7 +103,7 @@ record Wholeness(SitesCluster cluster) {
             row.next();
             return row.getString(1);
         } catch (SQLException e) {
-            return "nobody (" + e.getMessage() + ")";
+            return "no server (" + e.getMessage() + ")";
         }
     }
 }

@@ -48,7 +48,10 @@ final class PostgresFaults {
         String node = roles.primary();
         boolean prepared = planned.chance(0.5);
         return new Fault(
-                node + (prepared ? ", prepared" : ", as it was"),
+                node
+                        + (prepared
+                                ? ", restarted with node prepare"
+                                : ", restarted without node prepare"),
                 List.of(node),
                 () -> {
                     lab.signal(node, "KILL");
@@ -76,7 +79,7 @@ final class PostgresFaults {
         SmallDisk disk = SmallDisk.of(lab, primary.name());
         boolean deadly = planned.chance(0.5);
         return new Fault(
-                primary.name() + (deadly ? ", no room for WAL" : ", no room for data"),
+                primary.name() + (deadly ? ", no space for WAL" : ", no space for data"),
                 List.of(primary.name()),
                 () -> {
                     disk.fill(deadly ? 0 : ROOM_AT_REST);
@@ -100,7 +103,7 @@ final class PostgresFaults {
      */
     private static void awaitEndOrService(Lab lab, PostgresServer node) {
         Await.until(
-                node.name() + " to end, or to serve again",
+                node.name() + " to exit or to accept queries again",
                 ENDING,
                 () -> lab.state(node.name()) == HostState.DOWN || serves(node));
     }
@@ -185,12 +188,13 @@ final class PostgresFaults {
                                         + "' ORDER BY backend_start LIMIT 1")) {
             if (!row.next()) {
                 throw new LabFailure(
-                        "no client is connected to " + primary.name(), "Does the load run?");
+                        "no client is connected to " + primary.name(),
+                        "Check that the client load is running.");
             }
             return row.getLong(1);
         } catch (SQLException e) {
             throw new LabFailure(
-                    "cannot look for a backend of " + primary.name() + ": " + e.getMessage(),
+                    "cannot find a backend of " + primary.name() + ": " + e.getMessage(),
                     "See its log.",
                     e);
         }

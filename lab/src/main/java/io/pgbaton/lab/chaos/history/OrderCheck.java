@@ -34,7 +34,7 @@ final class OrderCheck {
                                         found.add(
                                                 new Violation(
                                                         Kind.ORDER,
-                                                        "in list %d %s stands before %s"
+                                                        "in list %d, %s precedes %s, which had already been acknowledged"
                                                                 .formatted(list, later, earlier))));
             }
         }

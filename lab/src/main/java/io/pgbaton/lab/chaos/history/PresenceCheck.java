@@ -33,13 +33,17 @@ final class PresenceCheck {
                 }
                 case FAIL -> {
                     if (present > 0) {
-                        found.add(new Violation(Kind.ABORTED_WRITE, append + " is there"));
+                        found.add(
+                                new Violation(
+                                        Kind.ABORTED_WRITE,
+                                        append + " is present although it failed"));
                     }
                 }
                 case INFO -> {
                     if (present > 0 && !whole) {
                         found.add(
-                                new Violation(Kind.TORN_TRANSACTION, append + " is there in part"));
+                                new Violation(
+                                        Kind.TORN_TRANSACTION, append + " is only partly present"));
                     }
                 }
             }
@@ -59,7 +63,8 @@ final class PresenceCheck {
                 found.add(
                         new Violation(
                                 Kind.STRANGE_ELEMENT,
-                                "nobody appended %d to list %d".formatted(element, list)));
+                                "element %d of list %d was never appended to it"
+                                        .formatted(element, list)));
             } else if (!before.add(element)) {
                 found.add(
                         new Violation(

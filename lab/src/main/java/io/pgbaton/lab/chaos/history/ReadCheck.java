@@ -59,7 +59,7 @@ final class ReadCheck {
                 return Optional.of(
                         new Violation(
                                 Kind.VANISHED_READ,
-                                "%s saw %d at %d of list %d, where in the end is %s; it was %s"
+                                "%s saw element %d at index %d of list %d, but the final list has %s there; the element came from %s"
                                         .formatted(
                                                 read,
                                                 seen.get(i),
@@ -85,7 +85,7 @@ final class ReadCheck {
                     return Optional.of(
                             new Violation(
                                     Kind.TORN_TRANSACTION,
-                                    "%s saw it in list %d and not in list %d: %s"
+                                    "%s saw an append in list %d but not in list %d: %s"
                                             .formatted(read, list, other, append)));
                 }
             }

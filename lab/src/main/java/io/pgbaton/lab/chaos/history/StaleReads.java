@@ -41,7 +41,8 @@ record StaleReads(List<Violation> violations, long uncovered) {
                     violations.add(
                             new Violation(
                                     Kind.STALE_READ,
-                                    "%s missed in list %d: %s".formatted(read, list, missed)));
+                                    "%s missed an acknowledged append to list %d: %s"
+                                            .formatted(read, list, missed)));
                 } else {
                     uncovered++;
                 }
