@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>pgbaton-operations</artifactId>
-  <description>What people ask of a cluster, and what is checked before it is done</description>
+  <description>Operator requests to a cluster, and the checks that run before them</description>
 
   <dependencies>
     <dependency>

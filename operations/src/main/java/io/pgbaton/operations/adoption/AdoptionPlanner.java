@@ -68,7 +68,7 @@ public final class AdoptionPlanner {
         return f.promised().epoch().compareTo(Epoch.FIRST) <= 0
                 ? Optional.empty()
                 : Optional.of(
-                        "knows epoch %s of this cluster, which etcd has lost; restore that etcd data, or continue above it: pgbaton apply -f FILE --recover %s"
+                        "knows epoch %s of this cluster, which etcd has lost; restore etcd's data, or continue from the nodes' records: pgbaton apply -f FILE --recover %s"
                                 .formatted(f.promised().epoch(), spec.name()));
     }
 
@@ -87,20 +87,20 @@ public final class AdoptionPlanner {
         SortedMap<String, String> against = new TreeMap<>(objections);
         for (ClusterSpec.Node node : spec.nodes()) {
             if (!facts.containsKey(node.name())) {
-                against.putIfAbsent(node.name(), "was not read");
+                against.putIfAbsent(node.name(), "was not queried");
             }
         }
         facts.values().forEach(f -> objection(f).ifPresent(o -> against.put(f.node(), o)));
         List<NodeFacts> writable = facts.values().stream().filter(f -> !f.inRecovery()).toList();
         if (writable.size() > 1) {
-            writable.forEach(f -> against.put(f.node(), "takes writes, and is not the only one"));
+            writable.forEach(
+                    f -> against.put(f.node(), "is one of several nodes that accept writes"));
         } else if (writable.isEmpty() && facts.size() == spec.nodes().size()) {
             facts.keySet()
-                    .forEach(n -> against.putIfAbsent(n, "is a standby; no node takes writes"));
+                    .forEach(n -> against.putIfAbsent(n, "is a standby; no node accepts writes"));
         }
         if (writable.size() != 1) {
-            return new AdoptionPlan.Refused(
-                    "there must be exactly one node that takes writes", against);
+            return new AdoptionPlan.Refused("exactly one node must accept writes", against);
         }
         NodeFacts primary = writable.getFirst();
         String endpoint = spec.nodeOrThrow(primary.node()).endpoint();
@@ -115,11 +115,12 @@ public final class AdoptionPlanner {
                                 + endpoint);
             }
             if (!f.systemIdentifier().equals(primary.systemIdentifier())) {
-                against.put(f.node(), "is another database system than " + primary.node());
+                against.put(f.node(), "has a different system identifier than " + primary.node());
             }
         }
         if (!against.isEmpty()) {
-            return new AdoptionPlan.Refused("the cluster cannot be taken over as it is", against);
+            return new AdoptionPlan.Refused(
+                    "the cluster cannot be adopted in its current state", against);
         }
         return feasible(spec, primary, epoch);
     }
@@ -144,11 +145,11 @@ public final class AdoptionPlanner {
     private static Optional<String> objection(NodeFacts f) {
         if (f.serverVersion() < OLDEST_VERSION) {
             return Optional.of(
-                    "runs PostgreSQL %s; 17.5 or later is needed"
+                    "runs PostgreSQL %s; 17.5 or later is required"
                             .formatted(new ServerVersion(f.serverVersion())));
         }
         if (!f.schemaReady()) {
-            return Optional.of("schema pgbaton is missing; run the grants (docs/privileges.md)");
+            return Optional.of("schema pgbaton is missing; run grants.sql (docs/privileges.md)");
         }
         if (!f.lacking().isEmpty()) {
             return Optional.of(
@@ -171,7 +172,8 @@ public final class AdoptionPlanner {
         voters.remove(primary.node());
         if (voters.isEmpty()) {
             return new AdoptionPlan.Refused(
-                    "no standby may be promoted", Map.of(primary.node(), "stands alone"));
+                    "the cluster has no promotable standby",
+                    Map.of(primary.node(), "has no promotable standby"));
         }
         int n = Math.min(spec.durability().synchronousStandbys(), voters.size());
         DurabilityRule rule = new DurabilityRule(epoch, primary.node(), voters, n);
@@ -200,7 +202,11 @@ public final class AdoptionPlanner {
                             + " (the receiver reconnects, no restart)");
         }
         changes.add(primary.node() + ": synchronous_standby_names = " + rule.names());
-        changes.add(primary.node() + ": marker of epoch " + epoch + ", flushed by every standby");
+        changes.add(
+                primary.node()
+                        + ": write the marker of epoch "
+                        + epoch
+                        + " and wait until every standby has flushed it");
         changes.add("etcd: topology {epoch " + epoch + ", primary " + primary.node() + "}");
         return new AdoptionPlan.Feasible(rule, primary.timeline(), changes);
     }

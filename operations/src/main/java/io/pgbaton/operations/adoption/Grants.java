@@ -221,7 +221,7 @@ public final class Grants {
     private static String script() {
         try (InputStream in = Grants.class.getResourceAsStream(SCRIPT)) {
             if (in == null) {
-                throw new IllegalStateException("no resource " + SCRIPT);
+                throw new IllegalStateException("missing resource " + SCRIPT);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -110,7 +110,7 @@ final class LostEpochs {
         return r.newest().equals(newest)
                 ? Optional.empty()
                 : Optional.of(
-                        "has the marker of epoch %s by %s, and another node that of epoch %s by %s"
+                        "has the marker of epoch %s written by %s, but another node has the marker of epoch %s written by %s"
                                 .formatted(
                                         r.newest().epoch(),
                                         r.newest().node(),
@@ -135,11 +135,11 @@ final class LostEpochs {
         return missing.isEmpty() || !later
                 ? Optional.empty()
                 : Optional.of(
-                        "is promised to epoch %s and others to a later one; %s may have been primary since: bring it back"
+                        "has promised epoch %s, but other nodes have promised a later one; %s may have been primary since: bring it back online"
                                 .formatted(own, String.join(", ", missing)));
     }
 
     private static String gone() {
-        return "; bring it back, or take it out of the cluster file";
+        return "; bring the node back online, or remove it from the cluster file";
     }
 }

@@ -39,7 +39,7 @@ public record ServerVersion(int number) {
         return synchronousCommitFix()
                 .map(
                         fix ->
-                                "runs PostgreSQL %s, which just after a start can acknowledge commits that no standby has, so a failover can lose them: update it to %s or later"
+                                "runs PostgreSQL %s, which can acknowledge commits without a standby just after startup, so a failover can lose them: update it to %s or later"
                                         .formatted(this, fix));
     }
 

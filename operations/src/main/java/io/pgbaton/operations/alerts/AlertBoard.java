@@ -130,11 +130,13 @@ public final class AlertBoard implements AutoCloseable {
                     LockSupport.parkNanos(RETRY.toNanos());
                 }
             } catch (StoreUnavailable e) {
-                LOG.debugf("alerts wait cluster=%s cause=%s", cluster, e.getMessage());
+                LOG.debugf(
+                        "cannot store alerts, etcd is unavailable; retrying cluster=%s cause=%s",
+                        cluster, e.getMessage());
                 forget();
                 LockSupport.parkNanos(RETRY.toNanos());
             } catch (RuntimeException e) {
-                LOG.errorf(e, "alert not stored key=%s", next.getKey().path());
+                LOG.errorf(e, "failed to store alert in etcd key=%s", next.getKey().path());
                 done(next.getKey(), next.getValue());
             }
         }

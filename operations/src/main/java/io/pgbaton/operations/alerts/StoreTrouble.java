@@ -34,7 +34,7 @@ public final class StoreTrouble {
             return Optional.of(
                     alert(
                             CORRUPT,
-                            "etcd refuses everything, since the data of its member %s differ from the others': a primary that dies is not replaced; replace that member, then run etcdctl alarm disarm"
+                            "etcd rejects all requests because the data of member %s is inconsistent with the other members, so no failover is possible; replace that member, then run etcdctl alarm disarm"
                                     .formatted(corrupt),
                             since));
         }
@@ -44,7 +44,7 @@ public final class StoreTrouble {
                 : Optional.of(
                         alert(
                                 FULL,
-                                "etcd takes no writes, since the space quota of its member %s is used up: a primary that dies is not replaced, and no other alert is told; run etcdctl compact, etcdctl defrag and etcdctl alarm disarm"
+                                "etcd rejects writes because member %s has exceeded its space quota, so no failover is possible and no other alerts are sent; run etcdctl compact, etcdctl defrag and etcdctl alarm disarm"
                                         .formatted(full),
                                 since));
     }

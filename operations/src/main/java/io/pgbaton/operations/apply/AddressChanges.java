@@ -23,12 +23,12 @@ final class AddressChanges {
                 .filter(node -> taken(owners, node, next))
                 .map(
                         node ->
-                                "%s is to be at %s, which is %s's until now; move one node at a time, and"
+                                "%s would move to %s, which is currently the address of %s; move one node at a time, and"
                                                 .formatted(
                                                         node.name(),
                                                         node.endpoint(),
                                                         owners.get(Hosts.key(node.endpoint())))
-                                        + " apply the file after each")
+                                        + " apply the file after each move")
                 .toList();
     }
 

@@ -44,7 +44,7 @@ final class Admission {
                 refused(
                         "cluster "
                                 + next.name()
-                                + " is not stored, since others look after what it names:",
+                                + " was not stored, because it conflicts with other clusters:",
                         OtherClusters.objections(next, others(next.name())));
         if (refused.isEmpty()) {
             refused = engineChange(next, keys);
@@ -54,7 +54,7 @@ final class Admission {
                     refused(
                             "cluster "
                                     + next.name()
-                                    + " is left as it is, because of the sites in the file:",
+                                    + " is left as it is, because the file's changes to the sites are not allowed:",
                             SiteChanges.objections(before, next, topology, busy(keys)));
         }
         if (refused.isEmpty() && topology != null && !findsNodes(next, before)) {
@@ -62,7 +62,7 @@ final class Admission {
                     refused(
                             "cluster "
                                     + next.name()
-                                    + " is left as it is, because of the nodes that the file has no more:",
+                                    + " is left as it is, because the file removes nodes that are still needed:",
                             removals(next, topology, keys));
         }
         if (refused.isEmpty() && topology != null && before != null) {
@@ -70,7 +70,7 @@ final class Admission {
                     refused(
                             "cluster "
                                     + next.name()
-                                    + " is left as it is, because of the addresses in the file:",
+                                    + " is left as it is, because the file's address changes are not allowed:",
                             AddressChanges.objections(before, next));
         }
         return refused;
@@ -138,7 +138,7 @@ final class Admission {
         return watched.size() >= spec.failover().majority()
                 ? Optional.empty()
                 : Optional.of(
-                        "health-monitors run at %s of its vantages %s; nothing is failed over without %d that agree"
+                        "health-monitors are running at %s of the vantages %s; an automatic failover requires %d vantages to agree"
                                 .formatted(
                                         watched.isEmpty() ? "none" : String.join(", ", watched),
                                         String.join(", ", named),

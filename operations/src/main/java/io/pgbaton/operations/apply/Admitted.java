@@ -21,7 +21,8 @@ import java.util.OptionalLong;
 public final class Admitted implements Checked {
 
     private static final List<String> UNREADABLE =
-            List.of("the stored spec does not read with this version and is replaced");
+            List.of(
+                    "the stored cluster file cannot be parsed by this version and will be replaced");
 
     private final Store store;
     private final ClusterFile file;
@@ -76,7 +77,7 @@ public final class Admitted implements Checked {
     public Optional<String> against(Trust trust, Instant now) {
         if (!trust.nodes().isEmpty() && known(now).isEmpty()) {
             return Optional.of(
-                    "--trust applies only to an adopted cluster with engine: streaming; leave it out");
+                    "--trust applies only to an adopted cluster with engine: streaming; omit it");
         }
         return trust.nodes().stream()
                 .filter(node -> spec().node(node).isEmpty())

@@ -92,7 +92,7 @@ public final class ClusterFile {
         ToolChanges.Merged merged = tool.merged(keys);
         if (!merged.conflicts().isEmpty()) {
             return new Refused(
-                    "cluster %s is left as it is: %s and others have set the same to different values; write into its file what is in force, or apply the file's value by hand:"
+                    "cluster %s is left as it is: %s and others have set the same keys to different values; copy the current values into the tool's file, or apply that file's values manually:"
                             .formatted(spec.name(), tool.tool()),
                     merged.conflicts());
         }
@@ -100,7 +100,7 @@ public final class ClusterFile {
                 merged.yaml().equals(yaml)
                         ? spec
                         : ClusterSpecReader.read(
-                                merged.yaml(), "the file with what others have set");
+                                merged.yaml(), "the file merged with other users' changes");
         return new ClusterFile(merged.yaml(), whole, tool, site).placed(store, keys, recover);
     }
 
@@ -114,7 +114,7 @@ public final class ClusterFile {
             return site == null
                     ? check(store, keys, recover)
                     : new Refused(
-                            "the file of %s has no spec.sites; add that, or leave --site out"
+                            "the cluster file of %s has no spec.sites; add it, or omit --site"
                                     .formatted(spec.name()),
                             List.of());
         }
@@ -128,7 +128,7 @@ public final class ClusterFile {
                                 .orElse("");
         if (!List.of(sites.first(), sites.second()).contains(here)) {
             return new Refused(
-                    "cluster %s has two sites, each with its own etcd; say whose this is: --site %s or --site %s"
+                    "cluster %s has two sites, each with its own etcd; specify which site this etcd belongs to: --site %s or --site %s"
                             .formatted(spec.name(), sites.first(), sites.second()),
                     List.of());
         }

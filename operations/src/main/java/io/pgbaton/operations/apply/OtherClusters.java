@@ -39,7 +39,7 @@ final class OtherClusters {
             String taken = theirs.get(Hosts.key(node.endpoint()));
             if (taken != null) {
                 lines.add(
-                        "%s (%s) is %s of cluster %s; correct the address, or metadata.name"
+                        "%s (%s) is already node %s of cluster %s; correct the address or metadata.name"
                                 .formatted(node.name(), node.endpoint(), taken, other.name()));
             }
         }
@@ -53,22 +53,22 @@ final class OtherClusters {
         String type = pool.type().name().toLowerCase(Locale.ROOT);
         if (same && !pool.type().shared()) {
             lines.add(
-                    "pool %s: this %s is led by cluster %s (pool %s), and can write to one primary"
+                    "pool %s: this %s is already managed by cluster %s (pool %s), and can route to only one"
                                     .formatted(pool.name(), type, cluster, theirs.name())
-                            + " only; give each cluster its own");
+                            + " primary; give each cluster its own pool");
         } else if (same) {
             pool.databases().stream()
                     .filter(theirs.databases()::contains)
                     .map(
                             database ->
-                                    "pool %s: its database %s is led by cluster %s (pool %s)"
+                                    "pool %s: database %s is already routed by cluster %s (pool %s)"
                                             .formatted(
                                                     pool.name(), database, cluster, theirs.name()))
                     .forEach(lines::add);
         }
         if (pool.fragment() != null && Objects.equals(pool.fragment(), theirs.fragment())) {
             lines.add(
-                    "pool %s: its fragment %s is that of cluster %s (pool %s); give it its own"
+                    "pool %s: fragment file %s is already used by cluster %s (pool %s); use a separate file"
                             .formatted(pool.name(), pool.fragment(), cluster, theirs.name()));
         }
         return lines;

@@ -37,7 +37,7 @@ record RecoveryConsent(@Nullable String cluster) {
         }
         if (!cluster.equals(spec.name())) {
             return refused(
-                    "--recover names %s, and the file declares %s; nothing was done"
+                    "--recover names %s, but the file declares %s; nothing was changed"
                             .formatted(cluster, spec.name()));
         }
         boolean lost =
@@ -49,7 +49,7 @@ record RecoveryConsent(@Nullable String cluster) {
         return lost
                 ? Optional.empty()
                 : refused(
-                        "no decider has found that etcd has lost anything of %s, so there is nothing to recover; leave --recover out"
+                        "no coordinator has detected etcd data loss for %s, so there is nothing to recover; omit --recover"
                                 .formatted(spec.name()));
     }
 

@@ -37,9 +37,9 @@ final class RemovedNodes {
         if (next.node(topology.primary()).isEmpty()) {
             lines.add(
                     topology.primary()
-                            + " takes the writes in epoch "
+                            + " is the primary in epoch "
                             + topology.epoch()
-                            + "; it can be removed once another node does");
+                            + "; it can be removed only after a switchover or failover");
         }
         boolean open = journal != null && !journal.phase().terminal();
         if (journal != null && open) {
@@ -54,14 +54,14 @@ final class RemovedNodes {
                 lines.add(
                         "without "
                                 + String.join(", ", gone)
-                                + " the rule "
+                                + " the quorum rule "
                                 + rule.names()
                                 + " of epoch "
                                 + rule.epoch()
-                                + " has "
+                                + " would have "
                                 + left
                                 + (left == 1 ? " voter" : " voters")
-                                + " left, and "
+                                + " left, but "
                                 + (standing ? "commits need " : "commits and a failover need ")
                                 + needed);
             }
@@ -71,7 +71,10 @@ final class RemovedNodes {
 
     private static List<String> ofRecovery(ClusterSpec next, Topology topology, Journal journal) {
         List<String> lines = new ArrayList<>();
-        String until = " a recovery to epoch " + journal.epoch() + " that is not over; wait for it";
+        String until =
+                " a recovery to epoch "
+                        + journal.epoch()
+                        + " that is still in progress; wait for it to finish";
         Journal.Candidate candidate = journal.candidate();
         if (candidate != null && next.node(candidate.node()).isEmpty()) {
             lines.add(candidate.node() + " is the candidate of" + until);

@@ -186,7 +186,7 @@ final class ServerCheck {
             override(node);
         } else if (isNew(node)) {
             notes.add(
-                    "cannot connect to the new node %s; it is used once its server is identified"
+                    "cannot connect to the new node %s; it will be used once its server is identified"
                             .formatted(cause.getMessage()));
         } else {
             objections.add(

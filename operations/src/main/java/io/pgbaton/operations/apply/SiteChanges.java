@@ -28,12 +28,12 @@ final class SiteChanges {
         }
         if (busy && (old == null || sites == null || !names(before).equals(names(next)))) {
             return List.of(
-                    "a recovery, a restore or a major upgrade is under way; wait for its end");
+                    "a recovery, a restore or a major upgrade is in progress; wait for it to finish");
         }
         if (sites == null) {
             return before.isFar(topology.primary())
                     ? List.of(
-                            "this site follows, and would lead the nodes of the one that serves; take sites out at that one, and stop the services here")
+                            "this is the standby site, and without spec.sites it would manage the active site's nodes; remove spec.sites at the active site, and stop the services here")
                     : List.of();
         }
         return old == null ? added(next, sites, topology) : changed(before, old, next, sites);
@@ -47,11 +47,11 @@ final class SiteChanges {
         List<String> lines = new ArrayList<>();
         if (next.isFar(topology.primary())) {
             lines.add(
-                    "%s takes the writes, so this etcd is that of site %s; say --site %2$s"
+                    "%s is the primary, so this etcd belongs to site %s; use --site %2$s"
                             .formatted(topology.primary(), sites.other()));
         } else if (!sites.owns(topology.epoch())) {
             lines.add(
-                    "epoch %s belongs to the %s site, and site %s has it; exchange sites.first and sites.second"
+                    "epoch %s is reserved for the %s site, but site %s is using it; swap sites.first and sites.second"
                             .formatted(
                                     topology.epoch(),
                                     sites.here().equals(sites.first()) ? "second" : "first",
@@ -62,7 +62,7 @@ final class SiteChanges {
                     .map(
                             node ->
                                     node
-                                            + " votes here, and nodes of the other site do not; write promotable: false for it, apply that, and then this file")
+                                            + " is a voter at this site, but nodes of the other site cannot be voters; first apply a file with promotable: false for it, then apply this file")
                     .forEach(lines::add);
         }
         return lines;
@@ -72,12 +72,12 @@ final class SiteChanges {
             ClusterSpec before, Sites old, ClusterSpec next, Sites sites) {
         if (!old.first().equals(sites.first()) || !old.second().equals(sites.second())) {
             return List.of(
-                    "sites.first is %s and sites.second is %s, and epochs go by that; keep them"
+                    "sites.first is %s and sites.second is %s; they cannot be changed, because epoch numbers are assigned by that order"
                             .formatted(old.first(), old.second()));
         }
         if (!old.here().equals(sites.here())) {
             return List.of(
-                    "this etcd is that of site %s; name the etcd of site %s (--etcd), or leave --site out"
+                    "this etcd belongs to site %s; connect to the etcd of site %s (--etcd), or omit --site"
                             .formatted(old.here(), sites.here()));
         }
         return before.allNodes().stream()
@@ -89,7 +89,7 @@ final class SiteChanges {
                 .map(
                         node ->
                                 node
-                                        + " is to be at the other site; take it out at both sites, and add it under a new name")
+                                        + " cannot be moved to the other site; remove it at both sites, then add it under a new name")
                 .toList();
     }
 }

@@ -80,7 +80,7 @@ final class ToolChanges {
             return now;
         }
         if (!found.equals(known)) {
-            conflicts.add("%s: %s in the file, %s in force".formatted(path, wanted, found));
+            conflicts.add("%s: %s in the file, but currently %s".formatted(path, wanted, found));
         }
         return next;
     }

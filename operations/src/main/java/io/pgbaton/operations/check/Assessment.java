@@ -65,13 +65,13 @@ final class Assessment {
             notes.add(
                     Defect.urgent(
                             primary.name(),
-                            "takes no writes, since default_transaction_read_only is on: find out who has set it, then reset it"));
+                            "rejects writes because default_transaction_read_only is on: find out who set it, then reset it"));
         }
         if (primary.sight().fitness().wal().unarchived() != null) {
             notes.loss(
                     Defect.weak(
                             primary.name(),
-                            "cannot archive its WAL, so that its archive lacks the newest changes and pg_wal grows: correct archive_command or archive_library, or what it needs; the server's log has its errors"));
+                            "cannot archive its WAL, so the archive lacks the newest changes and pg_wal is growing: fix archive_command or archive_library; see the server log for the errors"));
         }
         List<Server> allowed =
                 lineup.standbys().stream().filter(standby -> lead.bars(standby).isEmpty()).toList();
@@ -114,7 +114,7 @@ final class Assessment {
                                 notes.add(
                                         Defect.weak(
                                                 standby.name(),
-                                                "cannot take over at once, since it "
+                                                "cannot take over immediately, because it "
                                                         + hindrance.what()
                                                         + ": "
                                                         + hindrance.cure())));
@@ -137,7 +137,7 @@ final class Assessment {
             notes.add(
                     Defect.unfit(
                             primary.name(),
-                            "no standby streams from it: start one, or make one by pg_basebackup -R on another host"));
+                            "no standby streams from it: start one, or create one with pg_basebackup -R on another host"));
             return Claim.no("no known standby could take over: none streams from it.");
         }
         String which =
@@ -147,7 +147,8 @@ final class Assessment {
         notes.add(
                 Defect.unfit(
                         Defect.CLUSTER,
-                        which + " is fit to take over: repair what is reported for each of them"));
+                        which
+                                + " is fit to take over: fix the problems reported for each standby"));
         // // An unfit standby can often still be promoted, with a delay or with data loss.
         return Claim.unknown(which + " would be fit to take over.");
     }
@@ -163,22 +164,22 @@ final class Assessment {
             if (streams) {
                 notes.unknown(
                         Defect.CLUSTER,
-                        "where the primary is, since the server that these stream from could not be queried: add its address and port to the hosts");
+                        "where the primary is, because the standbys' upstream server could not be queried: add its address and port to the host list");
             } else {
                 notes.add(
                         Defect.urgent(
                                 Defect.CLUSTER,
-                                "all servers that answer are standbys, and none streams from a primary: check whether the primary is running, and add it to the hosts if the standbys replay from a WAL archive; promote a standby only once the primary is known to be off"));
+                                "all servers that respond are standbys, and none streams from a primary: check whether the primary is running, and add it to the host list if the standbys replay from a WAL archive; promote a standby only once the primary is known to be down"));
             }
-            return "No primary answers%s, so what a failover would be like is unknown."
-                    .formatted(streams ? " here" : ", and no standby streams from one");
+            return "No primary responds%s, so the outcome of a failover is unknown."
+                    .formatted(streams ? " to this check" : ", and no standby streams from one");
         }
         notes.add(
                 Defect.urgent(
                         Defect.CLUSTER,
-                        "%s are primaries with the same system identifier, and what is written to one is missing on the other. If one is a separate copy, leave it out of the hosts. Otherwise route all clients to one, stop the rest, and keep their data until it is compared"
+                        "%s are primaries with the same system identifier (split brain), and writes to one are missing on the other. If one is a separate copy, remove it from the host list. Otherwise route all clients to one, stop the rest, and keep their data until it is compared"
                                 .formatted(Words.list(primaries, "and"))));
-        return "The cluster is split, unless one server is a separate copy: %s each act as a primary, and writes may be getting lost now."
+        return "The cluster has a split brain, unless one server is a separate copy: %s each act as a primary, and writes may be getting lost now."
                 .formatted(Words.list(primaries, "and"));
     }
 

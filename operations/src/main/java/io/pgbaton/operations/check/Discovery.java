@@ -71,7 +71,7 @@ final class Discovery {
                 rejected.add(address);
             }
         } else if (system != null && !system.equals(sight.system())) {
-            unreached.put(address, "a server of another cluster answers there");
+            unreached.put(address, "the server at that address belongs to another cluster");
         } else {
             ids.put(address, sight.id());
             seen.putIfAbsent(sight.id(), sight);

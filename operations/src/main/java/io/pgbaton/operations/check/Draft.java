@@ -43,14 +43,14 @@ public record Draft(@Nullable String text, List<String> next) {
                 control: { user: pgbaton, passwordFile: /etc/pgbaton/secrets/control }
             %s    replication: { user: pgbaton_repl, passFile: /etc/pgbaton/pgpass }
               durability: { synchronousStandbys: 1, whenShort: block }
-              # It tells what it would do. Write automatic once you agree with it.
+              # In advise mode pgbaton only reports what it would do. Change the mode to automatic once you agree.
               failover: { mode: advise }
             """;
 
     private static final String PATRONI =
             """
               engine: patroni
-              # Only Patroni's own file knows its namespace.
+              # Check the namespace against Patroni's configuration file; it cannot be detected.
               patroni: { scope: %s, namespace: /service }
               credentials:
             %s""";
@@ -100,7 +100,7 @@ public record Draft(@Nullable String text, List<String> next) {
                         .orElseThrow();
         if (oldest < OLDEST) {
             next.add(
-                    "Upgrade first: pgbaton leads PostgreSQL %d or later, and this is %d."
+                    "Upgrade first: pgbaton manages PostgreSQL %d or later, but this cluster runs %d."
                             .formatted(OLDEST, oldest));
         } else if (lead.scope() == null
                 && lineup.servers().stream()
@@ -115,26 +115,27 @@ public record Draft(@Nullable String text, List<String> next) {
             next.add("Update first: pgbaton does not adopt PostgreSQL 17.0 to 17.4.");
         }
         if (lead.scope() != null) {
-            next.add("Make the role, and add your pools: docs/patroni.md.");
+            next.add("Create the monitor role, and add your pools: see docs/patroni.md.");
         } else {
             if (lead.name() != null) {
                 next.add(
-                        "Only one program may lead a cluster, and %s leads this one now."
+                        "Only one failover manager may manage a cluster, and %s currently manages this one."
                                 .formatted(lead.name()));
             }
             lineup.loose()
                     .forEach(
                             flow ->
                                     next.add(
-                                            "Add the standby %s, which could not be asked."
+                                            "Add the standby %s, which could not be queried."
                                                     .formatted(flow.sender().told())));
             if (lineup.servers().size() == 2) {
-                next.add("Add a third node: with two, commits wait while either is away.");
+                next.add(
+                        "Add a third node: with only two, commits block while either one is down.");
             }
             next.add(
-                    "Make the roles, and add your pools: docs/setup.md. Commits will wait for one standby.");
+                    "Create the roles, and add your pools: see docs/setup.md. Commits will wait for one standby.");
         }
-        next.add("Then pgbaton apply -f FILE --dry-run shows what would change.");
+        next.add("Then run pgbaton apply -f FILE --dry-run to see what would change.");
         return next;
     }
 

@@ -56,8 +56,8 @@ interface Lead {
     /** Returns advice on enabling synchronous replication without making a failover impossible. */
     default String synchronousRemedy(Lineup lineup) {
         return lineup.standbys().size() + lineup.loose().size() < 2
-                ? "add a second standby before enabling synchronous replication, since with one, commits hang whenever it is down or promoted; or accept the loss"
-                : "set synchronous_standby_names = 'ANY 1 (...)' on every node, listing the other nodes, or accept the loss";
+                ? "add a second standby before enabling synchronous replication, because with only one, commits hang whenever it is down or promoted; or accept the risk of data loss"
+                : "set synchronous_standby_names = 'ANY 1 (...)' on every node, listing the other nodes, or accept the risk of data loss";
     }
 
     /** Returns advice on changing which standbys are synchronous. */

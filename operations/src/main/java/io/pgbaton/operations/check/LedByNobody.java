@@ -21,7 +21,7 @@ record LedByNobody() implements Lead {
                         "no failover manager was detected; if there is none, writes stop until a standby is promoted by hand: install one, such as pgbaton"));
         notes.unknown(
                 Defect.CLUSTER,
-                "whether a failover manager runs that leaves no trace in the database, such as Pacemaker, pgpool-II or a script: check the hosts");
+                "whether a failover manager is running that leaves no trace in the database, such as Pacemaker, pgpool-II or a script: check the hosts");
         return Claim.unknown(
                 "No failover manager was detected, so whether a standby would be promoted automatically is unknown.");
     }

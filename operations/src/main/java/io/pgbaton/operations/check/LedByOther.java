@@ -99,7 +99,7 @@ record LedByOther(String name, String how, boolean leavesSettings) implements Le
     public String synchronousRemedy(Lineup lineup) {
         return leavesSettings
                 ? Lead.super.synchronousRemedy(lineup)
-                : "enable synchronous replication in the settings of %s, or accept the loss"
+                : "enable synchronous replication in the settings of %s, or accept the risk of data loss"
                         .formatted(name);
     }
 

@@ -51,7 +51,7 @@ record LedByPatroni(
     @Override
     public Optional<String> bars(Server standby) {
         if (!runsOn(standby)) {
-            return Optional.of("has no session of Patroni");
+            return Optional.of("has no Patroni session");
         }
         if (state == null) {
             return Optional.empty();
@@ -128,7 +128,7 @@ record LedByPatroni(
                 notes.add(
                         Defect.weak(
                                 server.name(),
-                                "has no session of Patroni, which can neither promote nor demote a server without one: check that Patroni is running there"));
+                                "has no Patroni session, so Patroni can neither promote nor demote it: check that Patroni is running on that host"));
             }
         }
         if (state == null) {
@@ -144,7 +144,7 @@ record LedByPatroni(
         if (state.leader() == null || Words.names(lineup.standbys()).contains(leader)) {
             return unknown(
                     notes,
-                    "%s is not its leader at this moment; see patronictl list %s"
+                    "%s is not currently Patroni's leader; see patronictl list %s"
                             .formatted(primary, scope));
         }
         if (allowed.isEmpty()) {
@@ -181,7 +181,7 @@ record LedByPatroni(
                             .formatted(
                                     silent.getFirst(),
                                     apiProblems.getOrDefault(
-                                            silent.getFirst(), "its address does not answer")));
+                                            silent.getFirst(), "its address does not respond")));
         }
         return Claim.yes(
                 "Patroni would promote a standby automatically after about %d s, if its configuration store (such as etcd) survives the failure."

@@ -96,7 +96,9 @@ record LedByRepmgr(
         Daemon daemon = daemons.get(standby.sight().id());
         if (daemon == Daemon.STOPPED || daemon == Daemon.PAUSED) {
             return Optional.of(
-                    daemon == Daemon.PAUSED ? "its repmgrd is paused" : "no repmgrd runs there");
+                    daemon == Daemon.PAUSED
+                            ? "its repmgrd is paused"
+                            : "repmgrd is not running there");
         }
         if (registrations.isEmpty()) {
             return Optional.empty();
@@ -229,7 +231,7 @@ record LedByRepmgr(
         notes.add(
                 Defect.weak(
                         Defect.CLUSTER,
-                        "%s could not be reached, and repmgrd promotes a standby only if it can reach %s: start what is down, or unregister what is gone for good"
+                        "%s could not be reached, and repmgrd promotes a standby only if it can reach %s: start the nodes that are down, or unregister those that are permanently gone"
                                 .formatted(
                                         absent,
                                         sharesLocation(present, primary)
@@ -253,16 +255,16 @@ record LedByRepmgr(
                     notes.add(
                             Defect.weak(
                                     standby.name(),
-                                    "no repmgrd runs there, so repmgr would neither promote it nor point it at the next primary: start repmgrd"));
+                                    "repmgrd is not running there, so repmgr would neither promote it nor repoint it to a new primary: start repmgrd"));
             case PAUSED ->
                     notes.add(
                             Defect.weak(
                                     standby.name(),
-                                    "its repmgrd is paused: repmgr service unpause"));
+                                    "its repmgrd is paused: run repmgr service unpause"));
             case null ->
                     notes.unknown(
                             standby.name(),
-                            "whether repmgrd runs there, is paused, or may promote it, since schema repmgr may not be read: check as repmgr's role, or see repmgr service status");
+                            "whether repmgrd is running there, is paused, or may promote it, because this role may not read schema repmgr: run the check as repmgr's role, or see repmgr service status");
             case RUNS -> {}
         }
     }

@@ -50,7 +50,7 @@ final class Loss {
         if (heirs.isEmpty()) {
             return lineup.loose().isEmpty()
                     ? Claim.yes(
-                            "Whatever is not in a backup, a WAL archive or another copy would be lost.")
+                            "Any data that is not in a backup, a WAL archive or another copy would be lost.")
                     : Claim.unknown("What could be lost is unknown.");
         }
         if (primary.commits().alone()) {
@@ -58,7 +58,7 @@ final class Loss {
         }
         if (primary.commits().level() == null) {
             return unknown(
-                    "the role, the database or the options of this check have a synchronous_commit of its own, which hides the server's: check as another role, or in another database");
+                    "this session's role, database or connection options override synchronous_commit and hide the server's value: run the check as another role, or in another database");
         }
         List<Sight.Sender> others =
                 acknowledging.stream().filter(sender -> !isOfAnHeir(sender, heirs)).toList();
@@ -114,12 +114,13 @@ final class Loss {
 
     private void waiting(int acknowledging, List<String> away) {
         int needed = primary.commits().names().needed();
-        String missing = away.isEmpty() ? "" : " (%s is away)".formatted(Words.list(away, "and"));
+        String missing =
+                away.isEmpty() ? "" : " (not connected: %s)".formatted(Words.list(away, "and"));
         if (!primary.commits().alone() && acknowledging < needed) {
             notes.add(
                     Defect.urgent(
                             name,
-                            "confirms no commit now, since each waits for %s and %d can answer%s: start the standbys, or %s"
+                            "commits are blocked, because each waits for %s and %d can acknowledge it%s: start the standbys, or %s"
                                     .formatted(
                                             Words.count(needed, "standby"),
                                             acknowledging,
@@ -136,7 +137,7 @@ final class Loss {
                                 notes.loss(
                                         Defect.weak(
                                                 Defect.CLUSTER,
-                                                "database %s has %s, which no standby has a row of: alter table ... set logged, or accept the loss"
+                                                "database %s has %s, whose rows are not replicated: run alter table ... set logged, or accept the data loss"
                                                         .formatted(
                                                                 database,
                                                                 Words.count(
@@ -147,7 +148,7 @@ final class Loss {
             int more = databases.unseen().size() - some.size();
             notes.unknown(
                     Defect.CLUSTER,
-                    "whether database %s%s has unlogged tables, which a failover empties: let the role in there"
+                    "whether database %s%s has unlogged tables, which a failover empties: allow this role to connect there"
                             .formatted(
                                     Words.list(some, "or"),
                                     more == 0 ? "" : " (and " + more + " more)"));
@@ -160,7 +161,7 @@ final class Loss {
             notes.loss(
                     Defect.weak(
                             name,
-                            "confirms commits that no standby has yet, and a failover loses them: "
+                            "confirms commits before any standby has them, so a failover can lose them: "
                                     + lead.synchronousRemedy(lineup)));
         }
         return Claim.yes(
@@ -187,7 +188,7 @@ final class Loss {
         notes.loss(
                 Defect.weak(
                         name,
-                        "confirms commits that only %s has, which would not take over: make it fit to take over, or %s"
+                        "confirms commits that are only on %s, which would not take over: make that standby fit to take over, or %s"
                                 .formatted(who, lead.voterRemedy())));
         return Claim.yes(
                 "The last confirmed commits could be lost, since %s does not wait for a standby that would take over%s."
@@ -202,7 +203,7 @@ final class Loss {
         String condition = "";
         if (holders.size() > 1 && !eachHasAll) {
             condition =
-                    ", if the one of %s with the most data is promoted"
+                    ", if whichever of %s has the most WAL is promoted"
                             .formatted(Words.list(Words.names(holders), "and"));
         } else if (holders.size() < heirs.size()) {
             condition = ", if %s is promoted".formatted(Words.list(Words.names(holders), "or"));
@@ -212,7 +213,7 @@ final class Loss {
         ServerVersion version = primary.fitness().settings().version();
         if (version.synchronousCommitFix().isPresent()) {
             but.add(
-                    "commits confirmed just after a start of %s (a bug of PostgreSQL %s)"
+                    "commits confirmed just after a start of %s (a bug in PostgreSQL %s)"
                             .formatted(name, version));
         }
         if (!databases.unlogged().isEmpty()) {
@@ -221,10 +222,10 @@ final class Loss {
         if (!databases.unseen().isEmpty() && databases.unlogged().isEmpty()) {
             if (but.isEmpty()) {
                 return Claim.unknown(
-                        "No confirmed commit would be lost%s; but unlogged tables would be emptied, and not all databases could be looked into."
+                        "No confirmed commit would be lost%s; but unlogged tables would be emptied, and not all databases could be checked for them."
                                 .formatted(condition));
             }
-            but.add("unlogged tables that were not seen");
+            but.add("any unlogged tables in the unchecked databases");
         }
         return but.isEmpty()
                 ? Claim.no("No confirmed commit would be lost" + condition + ".")
@@ -240,8 +241,8 @@ final class Loss {
     private static String lacks(List<Server> heirs) {
         Long least = least(heirs);
         return least == null
-                ? "; how many is unknown"
-                : ": %s of changes at this moment, and nothing limits that under load"
+                ? "; the amount is unknown"
+                : ": currently %s of changes, with no upper limit under load"
                         .formatted(Words.size(least));
     }
 

@@ -27,7 +27,9 @@ final class Missing {
             String why = sights.unreached().get(address);
             if (why != null) {
                 told.add(address.host());
-                notes.unknown(address.node(), "what it is, since it could not be queried: " + why);
+                notes.unknown(
+                        address.node(),
+                        "the state of this server, because it could not be queried: " + why);
             }
         }
         List<String> present = Words.names(lineup.servers());
@@ -38,7 +40,7 @@ final class Missing {
                 told.add(member.host());
                 notes.unknown(
                         member.name(),
-                        "what it is, since it could not be queried at %s: %s"
+                        "the state of this server, because it could not be queried at %s: %s"
                                 .formatted(address.node(), why));
             }
         }
@@ -53,7 +55,7 @@ final class Missing {
                                 notes.add(
                                         Defect.weak(
                                                 other.address().node(),
-                                                "is no copy of this cluster, and was left out: correct the list of hosts, or check it alone")));
+                                                "belongs to another cluster, and was ignored: correct the host list, or check it separately")));
         lineup.primaries().forEach(primary -> signs(primary, lineup, notes));
     }
 
@@ -65,15 +67,15 @@ final class Missing {
                         .filter(sights.rejected()::contains)
                         .findFirst()
                         .orElse(guesses.getFirst());
-        return "whether the standby %s could take over, which streams from %s and could not be queried at %s (%s): %s"
+        return "whether the standby %s could take over; it streams from %s, but could not be queried at %s (%s): %s"
                 .formatted(
                         flow.sender().told(),
                         lineup.name(flow.upstream()),
                         tried.node(),
-                        sights.unreached().getOrDefault(tried, "another server answers there"),
+                        sights.unreached().getOrDefault(tried, "another server responds there"),
                         sights.rejected().contains(tried)
-                                ? "make that login work (a password comes from -W, PGPASSWORD or ~/.pgpass), or add the standby's proper name and port to the hosts"
-                                : "add its address and port to the hosts");
+                                ? "fix that login (the password comes from -W, PGPASSWORD or ~/.pgpass), or add the standby's correct name and port to the host list"
+                                : "add its address and port to the host list");
     }
 
     /**
@@ -102,7 +104,7 @@ final class Missing {
         if (!slots.isEmpty()) {
             notes.unknown(
                     primary.name(),
-                    "whether a standby is down, since nobody uses its slot %s: start that standby, or drop the slot"
+                    "whether a standby is down, because the replication slot %s is inactive: start that standby, or drop the slot"
                             .formatted(Words.list(slots, "and")));
         }
     }

@@ -31,22 +31,22 @@ public record PatroniAccess(@Nullable ServerAddress url, TlsFiles tls) {
             return "refuses connections or cannot be resolved; " + addressAdvice(api);
         }
         if (failure instanceof HttpTimeoutException || failure instanceof TimeoutException) {
-            return "does not answer in time; " + addressAdvice(api);
+            return "timed out; " + addressAdvice(api);
         }
         if (api.scheme().equals("http")) {
-            return "does not answer in HTTP; " + addressAdvice(api);
+            return "does not respond with HTTP; " + addressAdvice(api);
         }
         String flaw = CertificateFlaw.words(failure);
         if (flaw != null && flaw.contains("unknown authority")) {
             return tls.authority() == null
-                    ? "has a certificate of an unknown CA; pass the CA's certificate with --patroni-cacert FILE"
+                    ? "has a certificate from an unknown CA; pass the CA's certificate with --patroni-cacert FILE"
                     : "has a certificate that no CA in %s has signed; use the CA of restapi.certfile"
                             .formatted(tls.authority());
         }
         if (flaw != null && flaw.contains("another name")) {
             return flaw
                     + (api.equals(url)
-                            ? "; write a name of the certificate in the URL"
+                            ? "; use a host name from the certificate in the URL"
                             : "; connect to the servers by the names in their certificates, or add the address to the certificate");
         }
         if (flaw != null && !flaw.contains("this client's")) {
@@ -59,8 +59,8 @@ public record PatroniAccess(@Nullable ServerAddress url, TlsFiles tls) {
         }
         // With TLS 1.3 a server that rejects the client may only close the connection.
         return tls.certificate() == null
-                ? "ended the TLS connection; if restapi.verify_client is required, pass --patroni-cert and --patroni-key"
-                : "ended the TLS connection; check that the CA in restapi.cafile has signed "
+                ? "closed the TLS connection; if restapi.verify_client is required, pass --patroni-cert and --patroni-key"
+                : "closed the TLS connection; check that the CA in restapi.cafile has signed "
                         + tls.certificate();
     }
 

@@ -213,11 +213,11 @@ final class PatroniApiReader {
             throw new IOException(access.explain(api, e.getCause()), e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("was not waited for", e);
+            throw new IOException("did not respond before the check was interrupted", e);
         }
         if (answer.statusCode() != 200) {
             throw new IOException(
-                    "answers %s with HTTP status %d; %s"
+                    "responds to %s with HTTP status %d; %s"
                             .formatted(
                                     path, answer.statusCode(), advice(api, answer.statusCode())));
         }
@@ -231,7 +231,7 @@ final class PatroniApiReader {
     private String advice(ServerAddress api, int status) {
         if (status == 401 || status == 403) {
             return api.login() == null
-                    ? "if it needs a login, write user:password@ in the URL"
+                    ? "if it requires a login, add user:password@ to the URL"
                     : "check the login in the URL";
         }
         return status >= 500

@@ -50,7 +50,7 @@ record PatroniSynchronousMode(@Nullable PatroniState state, Lineup lineup) {
             return Optional.of(
                     new WriteBlocker(
                             false,
-                            "commits may hang, because synchronous_mode_strict is on and no member would be left that may be a synchronous standby",
+                            "commits may hang, because synchronous_mode_strict is on and no remaining member is eligible as a synchronous standby",
                             "add such a member, or remove the tag nosync or sync_priority from one"));
         }
         return Optional.of(
@@ -71,7 +71,7 @@ record PatroniSynchronousMode(@Nullable PatroniState state, Lineup lineup) {
      */
     String remedy() {
         if (state == null) {
-            return "see synchronous_mode in patronictl show-config; Patroni fails over in that mode only if a promotable standby has no tag nosync";
+            return "see synchronous_mode in patronictl show-config; in that mode Patroni fails over only if there is a promotable standby without the tag nosync";
         }
         List<PatroniMember> candidates =
                 lineup.primaries().getFirst().sight().senders().stream()

@@ -151,7 +151,7 @@ final class ServerRules {
             if (!server.sight().filesRead()) {
                 notes.unknown(
                         server.name(),
-                        "whether it would start again with its configuration files as they are now, which only a superuser sees");
+                        "whether it could restart with its current configuration files, which only a superuser can read");
             }
         }
         Keeper keeper = lead.scope() == null ? Keeper.OTHERS : Keeper.PATRONI;
@@ -181,10 +181,10 @@ final class ServerRules {
     }
 
     private static String unread(Server server) {
-        return "whether its pg_hba.conf lets the others follow it after a failover, "
+        return "whether its pg_hba.conf would let the other nodes stream from it after a failover, "
                 + (server.sight().fitness().hba() == null
-                        ? "which only a superuser sees"
-                        : "since no one role is known that they stream with: look there");
+                        ? "because only a superuser can read that file"
+                        : "because no single replication role could be determined: check the file manually");
     }
 
     /** Returns the client address that the server would have when it streams from another node. */

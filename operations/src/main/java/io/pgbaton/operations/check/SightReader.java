@@ -198,12 +198,12 @@ final class SightReader {
         int major = Integer.parseInt(text(rights, 0, "major"));
         if (major < OLDEST) {
             throw refusal(
-                    "it runs PostgreSQL %d; upgrade it, for the check reads %d and later"
+                    "it runs PostgreSQL %d, but the check requires %d or later; upgrade it"
                             .formatted(major, OLDEST));
         }
         if (!is(rights, 0, "may")) {
             throw refusal(
-                    "role %1$s may not read its settings and statistics; as a superuser: grant pg_monitor to %1$s"
+                    "role %1$s may not read the server's settings and statistics; run as a superuser: grant pg_monitor to %1$s"
                             .formatted(text(rights, 0, "role")));
         }
         return major;

@@ -36,24 +36,24 @@ final class StandbyFitness {
                             ? new Hindrance(
                                     "streams from %s, but no stream from the primary could be matched to it"
                                             .formatted(receiver.host()),
-                                    "add that server to the hosts, and give each standby its own application_name")
+                                    "add that server to the host list, and give each standby its own application_name")
                             : new Hindrance(
                                     "does not stream",
                                     receiver == null
                                             ? "set its primary_conninfo, which is empty"
-                                            : "see its log, and its primary_conninfo"));
+                                            : "check its log and its primary_conninfo"));
         }
         if (behind > Lag.MOST) {
             return Optional.of(
                     new Hindrance(
                             "is %s behind".formatted(Words.size(behind)),
-                            "see its network and its disk"));
+                            "check its network and its disk"));
         }
         if (sight.replay().paused()) {
             return Optional.of(
                     new Hindrance(
-                            "has its replay paused",
-                            "see in its log why. Only where a person has paused it, select pg_wal_replay_resume(): otherwise that may stop the server, or make it a second primary"));
+                            "has paused WAL replay",
+                            "check its log for the reason. Run select pg_wal_replay_resume() only if an operator paused it; otherwise that may stop the server, or make it a second primary"));
         }
         if (sight.delayed()) {
             return Optional.of(new Hindrance("applies WAL with a delay", null));
@@ -61,8 +61,9 @@ final class StandbyFitness {
         if (sight.replay().backlog() > Lag.MOST) {
             return Optional.of(
                     new Hindrance(
-                            "has %s to replay".formatted(Words.size(sight.replay().backlog())),
-                            "see its disk, and queries that hold the replay up (max_standby_streaming_delay)"));
+                            "has %s of WAL to replay"
+                                    .formatted(Words.size(sight.replay().backlog())),
+                            "check its disk, and for queries that block replay (max_standby_streaming_delay)"));
         }
         return readiness
                 .against(standby.name())
@@ -83,7 +84,7 @@ final class StandbyFitness {
             notes.add(
                     Defect.weak(
                             heir.name(),
-                            "would wait for no standby once it is promoted, unlike the primary: "
+                            "would not wait for any standby once it is promoted, unlike the primary: "
                                     + (heir.sight().commits().waitsIfNamed()
                                             ? "list the other nodes in its synchronous_standby_names"
                                             : "set synchronous_commit = on there, and list the other nodes in its synchronous_standby_names")));

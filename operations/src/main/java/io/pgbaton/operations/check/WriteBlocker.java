@@ -32,8 +32,8 @@ record WriteBlocker(boolean certain, String cause, String remedy) {
             return Optional.of(
                     new WriteBlocker(
                             false,
-                            "this session's own default_transaction_read_only hides the server's",
-                            "check as a superuser, or with a role and database that do not set it"));
+                            "this session overrides default_transaction_read_only, which hides the server's value",
+                            "run the check as a superuser, or with a role and database that do not set it"));
         }
         return readOnly
                 ? Optional.of(

@@ -39,7 +39,7 @@ public final class Door {
     public Door(TypedLogin login) {
         if (login.string().value("host").or(() -> login.string().value("hostaddr")).isEmpty()) {
             throw new IllegalArgumentException(
-                    "a host is missing; write the one that clients use, as in host=pool");
+                    "the connection string has no host; specify the one that clients use, as in host=pool");
         }
         this.login = login;
         this.wanted =
@@ -49,8 +49,8 @@ public final class Door {
                     case "primary" -> ASK + "not pg_is_in_recovery()";
                     default ->
                             throw new IllegalArgumentException(
-                                    "writes are measured, so target_session_attrs is any,"
-                                            + " read-write or primary; write one of them");
+                                    "the measurement needs to write, so target_session_attrs must be any,"
+                                            + " read-write or primary");
                 };
     }
 
@@ -71,7 +71,7 @@ public final class Door {
                 if (isWanted(session)) {
                     return session;
                 }
-                said.add(server + ": takes no writes");
+                said.add(server + ": does not accept writes");
             } catch (NodeException e) {
                 said.add(Objects.requireNonNullElse(e.getMessage(), server + ": " + e.kind()));
             }

@@ -21,20 +21,22 @@ public record Limits(@Nullable Long maxGapMillis, int maxFailed) {
         List<String> found = new ArrayList<>();
         Integer lost = seen.lost();
         if (lost == null) {
-            found.add("whether writes are lost is not known");
+            found.add("could not verify whether any writes were lost");
         } else if (lost > 0) {
             found.add(
                     lost
-                            + (lost == 1 ? " acknowledged write is" : " acknowledged writes are")
+                            + (lost == 1 ? " acknowledged write was" : " acknowledged writes were")
                             + " lost");
         }
         Long gap = seen.gapMillis();
         if (gap == null) {
             found.add(
-                    "not all writers could commit again: the gap is at least %s ms"
+                    "not all writers could commit again: the gap between commits is at least %s ms"
                             .formatted(seen.gapAtLeastMillis()));
         } else if (maxGapMillis != null && gap > maxGapMillis) {
-            found.add("the gap was %s ms, the limit is %s ms".formatted(gap, maxGapMillis));
+            found.add(
+                    "the longest gap between commits was %s ms, the limit is %s ms"
+                            .formatted(gap, maxGapMillis));
         }
         if (seen.failed() > maxFailed) {
             found.add(

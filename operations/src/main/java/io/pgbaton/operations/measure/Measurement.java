@@ -129,10 +129,10 @@ public final class Measurement {
 
     private String whatOfTheOrder(boolean untold) {
         if (!sent) {
-            return "; nothing was ordered";
+            return "; no switchover was requested";
         }
         return untold && (request == null || !request.over())
-                ? "; the switchover may go on, see: pgbaton status"
+                ? "; the switchover may still be running, see: pgbaton status"
                 : "";
     }
 
@@ -146,8 +146,8 @@ public final class Measurement {
                 .filter(order -> !order.value().over())
                 .isPresent()) {
             throw new Unproven(
-                    "a major upgrade is under way, whose other side would lack the new table;"
-                            + " measure after it");
+                    "a major upgrade is in progress, and its inactive side would lack the test table;"
+                            + " measure after the upgrade");
         }
         WatchedPrimary old = primary();
         ScratchTable table = create(old);
@@ -187,10 +187,11 @@ public final class Measurement {
         return Optional.ofNullable(
                         switch (end.state()) {
                             case DONE -> null;
-                            case REFUSED -> "is refused";
-                            case ROLLED_BACK -> "was given up, the old primary takes the writes";
+                            case REFUSED -> "was refused";
+                            case ROLLED_BACK ->
+                                    "was rolled back, and the old primary accepts writes";
                             case OVERTAKEN -> "was overtaken by a failover";
-                            case CANCELLED -> "was taken back";
+                            case CANCELLED -> "was canceled";
                             case ASKED, RUNNING, CHECKED -> "is " + end.state();
                         })
                 .map(what -> "the switchover " + what + ": " + end.reason() + objections(end));
@@ -230,7 +231,7 @@ public final class Measurement {
         WalPlace seen = seen(primary);
         String doing = "log in";
         try (Session session = door.open(dialer)) {
-            doing = "ask who answers";
+            doing = "read the system identifier";
             String system = ScratchTable.system(session);
             if (!system.equals(seen.system())) {
                 throw leadsElsewhere(primary, WalPlace.otherSystem(system, seen, primary.node()));
@@ -274,7 +275,7 @@ public final class Measurement {
                 () -> primary.place().filter(now -> now.passed(found.place())).isPresent())) {
             throw leadsElsewhere(
                     primary,
-                    "it wrote at %s, and no health-monitor sees %s get there"
+                    "it wrote at %s, but no health-monitor sees %s reach that position"
                             .formatted(found.place().lsn(), primary.node()));
         }
         return found;
@@ -296,7 +297,7 @@ public final class Measurement {
 
     private Unproven leadsElsewhere(WatchedPrimary primary, String why) {
         return new Unproven(
-                "%s does not lead to %s, the primary of %s: %s"
+                "%s does not route to %s, the primary of %s: %s"
                         .formatted(door, primary.node(), cluster.name(), why));
     }
 
@@ -314,12 +315,12 @@ public final class Measurement {
         Optional<Attempt> failure = writes().firstFailure();
         if (failure.isPresent()) {
             throw new Unproven(
-                    "writes through %s fail without any switchover: %s"
+                    "writes through %s already fail before the switchover: %s"
                             .formatted(door, failure.get().error()));
         }
         if (!known) {
             throw new Unproven(
-                    "writes through %s wait without any switchover; has the pool room for %s clients?"
+                    "writes through %s already block before the switchover; check that the pool can serve %s more clients"
                             .formatted(door, WRITERS));
         }
     }
@@ -339,7 +340,7 @@ public final class Measurement {
             String chosen = end.report() == null ? null : end.report().to();
             if (end.state() == State.DONE && !(moved && now.node().equals(chosen))) {
                 unproven.add(
-                        "the role was to move to %s, and %s writes on timeline %s; see: pgbaton history"
+                        "%s was to be promoted, but the primary is %s, on timeline %s; see: pgbaton history"
                                 .formatted(chosen, now.node(), timeline));
             }
             if (writes.elsewhere(timeline) > 0) {
@@ -403,7 +404,7 @@ public final class Measurement {
             } catch (NodeException e) {
                 if (over(began, pace.patience())) {
                     problems.add(
-                            "the table is left; run on the primary: drop table if exists "
+                            "could not drop the test table; run on the primary: drop table if exists "
                                     + table.name());
                     return;
                 }

@@ -63,8 +63,8 @@ record ScratchTable(String name) {
         String schema = where.get(0, "schema");
         if (schema == null) {
             throw new Unproven(
-                    "the role's search_path has no schema for a table; give it one that it may"
-                            + " create in");
+                    "the role's search_path has no schema for the test table; add a schema in which"
+                            + " the role may create tables");
         }
         String ofSchema =
                 Integer.parseInt(text(where, "version")) < SCHEMAS_PUBLISHED
@@ -80,7 +80,7 @@ record ScratchTable(String name) {
                         .single();
         if (publication != null) {
             throw new Unproven(
-                    "publication %s would have the new table, and subscribers stop at one that they lack; measure in another database or schema"
+                    "publication %s would include the test table, and subscribers stop at a table that they lack; measure in another database or schema"
                             .formatted(publication));
         }
         String unique = UUID.randomUUID().toString().replace("-", "").substring(20);
@@ -138,7 +138,8 @@ record ScratchTable(String name) {
 
     private static String text(Rows answer, String column) {
         if (answer.isEmpty()) {
-            throw new Unproven("a statement returned no row; is there a trigger or a rule?");
+            throw new Unproven(
+                    "a statement on the test table returned no row; check for a trigger or rule that suppresses it");
         }
         return Objects.requireNonNull(answer.get(0, column), column);
     }

@@ -23,18 +23,18 @@ record WalPlace(String system, int timeline, Lsn lsn) {
         }
         if (timeline != earlier.timeline) {
             return Optional.of(
-                    "it writes on timeline %d, %s on %d"
+                    "it writes on timeline %d, but %s is on timeline %d"
                             .formatted(timeline, node, earlier.timeline));
         }
         return lsn.atLeast(earlier.lsn)
                 ? Optional.empty()
                 : Optional.of(
-                        "it writes at %s, and %s was at %s before, so it is a copy"
+                        "it writes at %s, but %s had already reached %s, so it is a copy"
                                 .formatted(lsn, node, earlier.lsn));
     }
 
     static String otherSystem(String system, WalPlace primary, String node) {
-        return "its system identifier is %s, that of %s is %s"
+        return "its system identifier is %s, but that of %s is %s"
                 .formatted(system, node, primary.system);
     }
 

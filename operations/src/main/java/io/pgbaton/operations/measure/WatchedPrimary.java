@@ -35,7 +35,7 @@ final class WatchedPrimary {
                                 () ->
                                         new Unproven(
                                                 cluster
-                                                        + " has no primary of record; see: pgbaton"
+                                                        + " has no primary recorded in etcd; see: pgbaton"
                                                         + " status"))
                         .value()
                         .primary();
@@ -81,7 +81,7 @@ final class WatchedPrimary {
 
     /** Returns the error message to use if {@link #place} keeps returning empty. */
     String unseen() {
-        return "no health-monitor tells where the primary %s writes%s, so nothing proves where the door leads; see: pgbaton status"
+        return "no health-monitor reports the WAL position of the primary %s%s, so the endpoint's routing cannot be verified; see: pgbaton status"
                 .formatted(
                         node, troubles.isEmpty() ? "" : " (" + String.join(", ", troubles) + ")");
     }

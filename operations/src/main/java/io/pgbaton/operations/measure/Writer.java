@@ -102,7 +102,7 @@ final class Writer {
             if (!open.isOpen()) {
                 // // An application would notice the closed connection when its next statement
                 // fails.
-                return failed(number, Outcome.FAILED, "the other side had closed the connection");
+                return failed(number, Outcome.FAILED, "the server or pool closed the connection");
             }
             int timeline = table.write(open, id, number, TIMEOUT);
             return new Attempt(number, System.nanoTime(), Outcome.ACKNOWLEDGED, timeline, "");
@@ -111,7 +111,7 @@ final class Writer {
                     number,
                     open == null ? Outcome.NO_LOGIN : Outcome.of(e),
                     Thread.currentThread().isInterrupted()
-                            ? "no answer until the measurement ended"
+                            ? "no response before the measurement ended"
                             : String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             return failed(number, open == null ? Outcome.NO_LOGIN : Outcome.UNKNOWN, e.toString());

@@ -30,7 +30,7 @@ public final class CloudEventLine {
         try {
             return json.writeValueAsString(event);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot write " + envelope, e);
+            throw new IllegalStateException("cannot serialize " + envelope, e);
         }
     }
 }

@@ -70,7 +70,7 @@ public final class EventLine {
             case PoolObserved e ->
                     "%s from %s%s"
                             .formatted(
-                                    e.reachable() ? "leads to " + e.targets() : "unreachable",
+                                    e.reachable() ? "routes to " + e.targets() : "unreachable",
                                     e.vantage(),
                                     e.paused().isEmpty() ? "" : ", paused " + e.paused());
             case TopologyChanged e ->
@@ -147,23 +147,22 @@ public final class EventLine {
             case PoolResumed e ->
                     "resumed %s: %s".formatted(String.join(", ", e.databases()), e.reason());
             case PoolApplied e ->
-                    "epoch %d, leads to %s, in %s ms"
+                    "epoch %d, routed to %s in %s ms"
                             .formatted(e.epoch(), e.target(), millis(e.tookMillis()));
             case PoolFailed e -> "epoch %d FAILED: %s".formatted(e.epoch(), e.reason());
             case PoolDrifted e ->
-                    "epoch %d, should be %s, found %s"
-                            .formatted(e.epoch(), e.expected(), e.found());
+                    "epoch %d, expected %s, found %s".formatted(e.epoch(), e.expected(), e.found());
             case AlertOpened e ->
                     "%s %s: %s (docs/%s)".formatted(e.severity(), e.alert(), e.text(), e.runbook());
-            case AlertResolved e -> e.alert() + " is over";
+            case AlertResolved e -> e.alert() + " is resolved";
             case BackupCompleted e ->
-                    "%d MB in %s ms, asked for by %s"
+                    "%d MB in %s ms, requested by %s"
                             .formatted(e.bytes() >> 20, millis(e.tookMillis()), e.author());
             case BackupFailed e ->
-                    "FAILED after %d tries, asked for by %s: %s"
+                    "FAILED after %d attempts, requested by %s: %s"
                             .formatted(e.tries(), e.author(), e.reason());
             case DrillCompleted e ->
-                    "restored in %d ms, %d ms would have been lost"
+                    "restored in %d ms, with a potential data loss (RPO) of %d ms"
                             .formatted(e.tookMillis(), e.lostMillis());
             case DrillFailed e -> "FAILED: " + e.reason();
         };
@@ -172,7 +171,7 @@ public final class EventLine {
     private static String lost(NodeRejoined.@Nullable Lost lost) {
         return lost == null
                 ? ""
-                : ", without %d transactions in %d bytes that only it had, from %s to %s on timeline %d"
+                : ", discarding %d unreplicated transactions in %d bytes, from %s to %s on timeline %d"
                         .formatted(
                                 lost.transactions(),
                                 lost.bytes(),

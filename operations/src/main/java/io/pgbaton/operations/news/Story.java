@@ -47,11 +47,11 @@ public final class Story {
             case PrimaryJudged e -> Optional.of(VerdictText.of(e.primary(), e.verdict()) + ".");
             case RecoveryStarted e ->
                     Optional.of(
-                            "A %s from %s began."
+                            "A %s from %s started."
                                     .formatted(e.kind().toLowerCase(Locale.ROOT), e.oldPrimary()));
             case RecoveryCompleted e ->
                     Optional.of(
-                            "%s takes the writes, %d ms after the %s began."
+                            "%s is the primary, %d ms after the %s started."
                                     .formatted(
                                             e.primary(),
                                             e.stepMillis().values().stream()
@@ -59,16 +59,16 @@ public final class Story {
                                                     .sum(),
                                             e.kind().toLowerCase(Locale.ROOT)));
             case RecoveryRefused e -> Optional.of("Refused: " + e.reason() + ".");
-            case RecoveryAborted e -> Optional.of("Given up: " + e.reason() + ".");
+            case RecoveryAborted e -> Optional.of("Aborted: " + e.reason() + ".");
             case NodeRejoined e -> Optional.of(back(e));
             case UpgradeAdvanced e -> Optional.of(sentence(e.text(), e.cluster()));
-            case PoolPaused e -> Optional.of("The clients of pool " + e.pool() + " wait.");
-            case PoolResumed e -> Optional.of("The clients of pool " + e.pool() + " go on.");
+            case PoolPaused e -> Optional.of("Pool " + e.pool() + " paused its clients.");
+            case PoolResumed e -> Optional.of("Pool " + e.pool() + " resumed its clients.");
             case PoolApplied e ->
-                    Optional.of("Pool %s leads to %s.".formatted(e.pool(), e.target()));
+                    Optional.of("Pool %s routes to %s.".formatted(e.pool(), e.target()));
             case PoolFailed e ->
                     Optional.of(
-                            "Pool %s cannot be led to the primary: %s."
+                            "Pool %s cannot be routed to the primary: %s."
                                     .formatted(e.pool(), e.reason()));
             case PoolDrifted e ->
                     Optional.of(
@@ -76,10 +76,10 @@ public final class Story {
                                     .formatted(e.pool(), e.found()));
             case AlertOpened e -> Optional.of(sentence(e.text(), e.subjectName()));
             case AlertResolved e ->
-                    Optional.of("Over: %s of %s.".formatted(e.alert(), e.subjectName()));
+                    Optional.of("Resolved: alert %s for %s.".formatted(e.alert(), e.subjectName()));
             case BackupCompleted e -> Optional.of("A backup was taken.");
             case BackupFailed e -> Optional.of("A backup failed: " + e.reason() + ".");
-            case DrillCompleted e -> Optional.of("The newest backup was restored to try it.");
+            case DrillCompleted e -> Optional.of("A restore drill of the newest backup succeeded.");
             case DrillFailed e ->
                     Optional.of("The newest backup cannot be restored: " + e.reason() + ".");
         };
@@ -87,19 +87,19 @@ public final class Story {
 
     private static String commits(TopologyChanged e) {
         return e.n() == 0
-                ? "Commits on %s wait for no standby.".formatted(e.primary())
+                ? "Commits on %s do not wait for any standby.".formatted(e.primary())
                 : "Commits on %s wait for %d of %s."
                         .formatted(e.primary(), e.n(), String.join(", ", e.voters()));
     }
 
     private static String back(NodeRejoined e) {
         NodeRejoined.Lost lost = e.lost();
-        return "%s follows the primary again%s."
+        return "%s rejoined as a standby%s."
                 .formatted(
                         e.node(),
                         lost == null || lost.transactions() == 0
                                 ? ""
-                                : ", without %d transactions that only it had"
+                                : ", discarding %d unreplicated transactions"
                                         .formatted(lost.transactions()));
     }
 

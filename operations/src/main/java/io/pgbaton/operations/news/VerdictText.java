@@ -12,17 +12,18 @@ public final class VerdictText {
      */
     public static String of(String primary, String verdict) {
         return switch (verdict) {
-            case "healthy" -> primary + " answers, and takes writes";
-            case "suspected", "inconclusive" -> primary + " may be dead";
-            case "unreachable-from" -> primary + " is not reached from everywhere";
-            case "silent" -> primary + " does not answer";
-            case "restarting" -> primary + " starts, stops or recovers";
-            case "stuck" -> primary + " answers, and commits nothing";
+            case "healthy" -> primary + " is healthy and accepts writes";
+            case "suspected", "inconclusive" -> primary + " may be down";
+            case "unreachable-from" -> primary + " is unreachable from some vantages";
+            case "silent" -> primary + " does not respond";
+            case "restarting" -> primary + " is starting, stopping or in crash recovery";
+            case "stuck" -> primary + " responds, but its commits hang";
             case "disk-full" -> primary + " has a full disk";
-            case "read-only" -> primary + " takes no writes";
-            case "no-logins" -> primary + " takes no new logins";
-            case "split-brain" -> primary + " is not the only node that takes writes";
-            case "zombie" -> primary + " takes the writes, and an old primary does, too";
+            case "read-only" -> primary + " is read-only";
+            case "no-logins" -> primary + " accepts no new connections";
+            case "split-brain" ->
+                    primary + " is not the only node that accepts writes (split brain)";
+            case "zombie" -> primary + " is the primary, but an old primary also accepts writes";
             default -> primary + " is " + verdict;
         };
     }

@@ -42,15 +42,15 @@ public final class BackupRuns {
                                 POLL_MILLIS,
                                 LIST,
                                 LIST,
-                                "its scheduler is busy with another run, or the write role moves",
-                                "no backup-scheduler looks after it, start one"),
+                                "the backup-scheduler is busy with another run, or a failover or switchover is in progress",
+                                "no backup-scheduler is running for this cluster, so start one"),
                         known -> !known.over(),
                         known -> underWay(cluster, kind, known),
                         ChronoUnit.FOREVER.getDuration());
     }
 
     private static String underWay(String cluster, RunKind kind, BackupRun known) {
-        return "a %s of %s is under way, asked for by %s at %s%s; wait for its end: %s"
+        return "a %s of %s is already in progress, requested by %s at %s%s; wait for it to finish: %s"
                 .formatted(
                         kind.word(),
                         cluster,
@@ -79,10 +79,11 @@ public final class BackupRuns {
      */
     public BackupRun ask(String author, boolean incremental) {
         Backup backup = DeclaredBackup.of(orders.store(), orders.cluster()).backup();
-        SiteOrders.refuseWhileFollowing(orders.store(), orders.cluster(), "a backup or a drill");
+        SiteOrders.refuseWhileFollowing(
+                orders.store(), orders.cluster(), "a backup or restore drill");
         if (incremental && backup.engine() != Backup.Engine.PGBACKREST) {
             throw new BackupTrouble(
-                    "WAL-G takes full backups only here; leave out --incremental, or use pgBackRest");
+                    "pgbaton takes only full backups with WAL-G; omit --incremental, or use pgBackRest");
         }
         return orders.ask(BackupRun.ask(OrderClient.id(), author, orders.now(), incremental));
     }
@@ -105,7 +106,7 @@ public final class BackupRuns {
                         progress.accept(doing);
                     }
                 },
-                waiting -> waiting.cancelled("nobody began it in time"),
+                waiting -> waiting.cancelled("no backup-scheduler started it in time"),
                 sleep);
     }
 }

@@ -35,7 +35,7 @@ public final class DeclaredNodes {
         Sites sites = spec.sites();
         if (sites != null && spec.isFar(node)) {
             throw new OrderTrouble(
-                    "%s is at site %s, and this etcd is that of site %s; name the etcd there (--etcd), where pgbaton site take moves the writes"
+                    "%s is at site %s, but this etcd belongs to site %s; connect to that node's site (--etcd), and use pgbaton site take there to make it the active site"
                             .formatted(node, sites.other(), sites.here()));
         }
         if (spec.node(node).isPresent()) {
@@ -49,6 +49,8 @@ public final class DeclaredNodes {
                                 spec.name(),
                                 NearestName.to(node, known)
                                         .map(near -> "did you mean " + near + "?")
-                                        .orElse("its nodes: " + String.join(", ", known))));
+                                        .orElse(
+                                                "the declared nodes are "
+                                                        + String.join(", ", known))));
     }
 }

@@ -50,7 +50,7 @@ public final class FailoverOrders {
                         clock,
                         Key.failover(cluster),
                         "failover",
-                        "it is answered within a minute",
+                        "or wait up to a minute for it to be answered",
                         FailoverRequest::waiting,
                         UNTIL_ENDED);
     }
@@ -105,7 +105,9 @@ public final class FailoverOrders {
                                 OrderClient.look(store, refusal).map(Versioned::value)),
                 waiting ->
                         waiting.answered(
-                                FailoverRequest.State.CANCELLED, "nobody decided in time", null),
+                                FailoverRequest.State.CANCELLED,
+                                "no coordinator started it in time",
+                                null),
                 sleep);
     }
 }

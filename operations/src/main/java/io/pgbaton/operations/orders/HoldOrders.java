@@ -49,7 +49,7 @@ public final class HoldOrders {
         if (ack && held.filter(h -> h.value().kind() == Hold.Kind.OPERATOR).isPresent()) {
             Hold theirs = held.get().value();
             throw new OrderTrouble(
-                    "cluster %s is held by %s: %s; that is no failover to acknowledge, end it with pgbaton release"
+                    "cluster %s has a manual hold by %s: %s; --ack only acknowledges a failover, so remove this hold with pgbaton release"
                             .formatted(cluster, theirs.author(), theirs.reason()));
         }
         if (held.isPresent()
@@ -61,9 +61,9 @@ public final class HoldOrders {
 
     private OrderTrouble changedMeanwhile() {
         return new OrderTrouble(
-                "the hold of "
+                "the hold on "
                         + cluster
-                        + " was changed by someone else just now; look at it with pgbaton status"
-                        + " and run this again");
+                        + " was changed concurrently; check it with pgbaton status,"
+                        + " then try again");
     }
 }

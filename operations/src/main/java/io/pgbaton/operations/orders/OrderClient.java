@@ -97,11 +97,11 @@ record OrderClient<T extends Order>(
                         DECIDER_POLL_MILLIS,
                         "pgbaton status",
                         "pgbaton history",
-                        "the decider is busy, see pgbaton status",
-                        "no failover-coordinator decides for it, start one"),
+                        "the coordinator is busy, see pgbaton status",
+                        "no failover-coordinator is managing this cluster, so start one"),
                 blocks,
                 known ->
-                        "a %s of %s is asked for already, by %s; look at it with pgbaton status, %s"
+                        "a %s of %s was already requested by %s; check it with pgbaton status, %s"
                                 .formatted(noun, cluster, known.author(), advice),
                 patience);
     }
@@ -136,7 +136,7 @@ record OrderClient<T extends Order>(
                         });
         if (ConfirmedWrite.put(store, key, before, order).isEmpty()) {
             throw new OrderTrouble(
-                    "somebody else asked for a %s of %s just now; look at it with %s"
+                    "another %s of %s was requested at the same time; check it with %s"
                             .formatted(noun, cluster, server.look()));
         }
         return order;
@@ -156,7 +156,7 @@ record OrderClient<T extends Order>(
                             .orElseThrow(
                                     () ->
                                             new OrderTrouble(
-                                                    "no %s of %s waits to begin"
+                                                    "no %s of %s is pending"
                                                             .formatted(noun, cluster)));
             // // Retry on conflict: the service keeps writing its progress to the same key.
             if (ConfirmedWrite.put(store, key, found, changed).isPresent()) {
@@ -181,7 +181,7 @@ record OrderClient<T extends Order>(
                 T order = found.get().value();
                 if (!order.id().equals(asked.id())) {
                     throw new OrderTrouble(
-                            "another %s took its place; look with %s"
+                            "the request was replaced by another %s; see %s"
                                     .formatted(noun, server.history()));
                 }
                 if (order.over()) {
@@ -195,7 +195,7 @@ record OrderClient<T extends Order>(
             }
             if (Duration.between(began, now()).compareTo(patience) > 0) {
                 throw new OrderTrouble(
-                        "the %s of %s has not ended yet, and continues; follow it with pgbaton status"
+                        "the %s of %s is still running; monitor it with pgbaton status"
                                 .formatted(noun, cluster));
             }
             sleep.accept(server.pollMillis());
@@ -224,14 +224,14 @@ record OrderClient<T extends Order>(
                         .isPresent();
         boolean runs = store.get(server.key()).isPresent();
         return new OrderTrouble(
-                "the %s of %s did not begin within %d s: %s%s"
+                "the %s of %s did not start within %d s: %s%s"
                         .formatted(
                                 noun,
                                 cluster,
                                 server.untilBegun().toSeconds(),
                                 runs ? server.busy() : server.missing(),
                                 taken
-                                        ? "; it is taken back"
-                                        : "; it begins now: " + server.look()));
+                                        ? "; the request was canceled"
+                                        : "; it is starting now, see " + server.look()));
     }
 }

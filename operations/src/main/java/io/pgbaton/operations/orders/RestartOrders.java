@@ -33,7 +33,7 @@ public final class RestartOrders {
                         clock,
                         Key.restart(cluster),
                         "rolling restart",
-                        "end it with pgbaton restart --cancel",
+                        "or cancel it with pgbaton restart --cancel",
                         known -> !known.over(),
                         UNTIL_ENDED);
     }
@@ -67,7 +67,7 @@ public final class RestartOrders {
         return orders.await(
                 asked,
                 progress,
-                waiting -> waiting.ended(State.CANCELLED, "nobody decided in time"),
+                waiting -> waiting.ended(State.CANCELLED, "no coordinator started it in time"),
                 sleep);
     }
 

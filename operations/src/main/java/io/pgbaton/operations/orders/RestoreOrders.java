@@ -33,7 +33,7 @@ public final class RestoreOrders {
 
     /** The method to use instead if Patroni manages the cluster. */
     private static final String INSTEAD =
-            "its bootstrap.method, with the command that pgbaton restore --to is (docs/backups.md)";
+            "Patroni's bootstrap.method, with pgbaton restore --to as its command (docs/backups.md)";
 
     private final OrderClient<Restoration> orders;
 
@@ -50,7 +50,7 @@ public final class RestoreOrders {
                         clock,
                         Key.restoration(cluster),
                         "restore",
-                        "take it back with pgbaton restore --cancel",
+                        "or cancel it with pgbaton restore --cancel",
                         known -> !known.over(),
                         ChronoUnit.FOREVER.getDuration());
     }
@@ -82,7 +82,7 @@ public final class RestoreOrders {
      */
     public Restoration plan(ClusterSpec spec, Wish wish) {
         RunByPatroni.refuse(spec, INSTEAD);
-        SiteOrders.refuseAtTwo(spec, "a restore in place");
+        SiteOrders.refuseAtTwo(spec, "an in-place restore");
         ClusterSnapshot keys = ClusterSnapshot.read(orders.store(), orders.cluster());
         Topology topology =
                 keys.get(Key.topology(keys.cluster())).map(Versioned::value).orElse(null);
@@ -132,9 +132,9 @@ public final class RestoreOrders {
                         .collect(Collectors.joining(", "));
         if (!nodes.isEmpty()) {
             throw new OrderTrouble(
-                    "the restore that was taken back is not undone yet on "
+                    "the canceled restore has not been rolled back yet on "
                             + nodes
-                            + "; wait for that: pgbaton status");
+                            + "; wait until it is, see pgbaton status");
         }
     }
 
@@ -160,7 +160,7 @@ public final class RestoreOrders {
         known.removeIf(node -> spec.node(node).isPresent());
         if (!known.isEmpty()) {
             throw new OrderTrouble(
-                    "%s was a node of %s, and is not in the cluster file; make sure that it is off, and say --gone %s"
+                    "%s was a node of %s, but is not in the cluster file; make sure that it is shut down, then pass --gone %s"
                             .formatted(
                                     String.join(", ", known),
                                     spec.name(),
@@ -184,7 +184,8 @@ public final class RestoreOrders {
                 .filter(node -> node.promotable() && there.contains(node.name()))
                 .map(ClusterSpec.Node::name)
                 .findFirst()
-                .orElseThrow(() -> new OrderTrouble("no node is left that may become the primary"));
+                .orElseThrow(
+                        () -> new OrderTrouble("no promotable node is left to become the primary"));
     }
 
     private Epoch newest(ClusterSnapshot keys) {
@@ -245,7 +246,7 @@ public final class RestoreOrders {
      * @throws OrderTrouble if no restore is running
      */
     public Restoration cancel(String author) {
-        return change(order -> order.cancelled("taken back by " + author));
+        return change(order -> order.cancelled("canceled by " + author));
     }
 
     /**

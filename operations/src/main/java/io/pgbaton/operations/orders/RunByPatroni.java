@@ -30,7 +30,7 @@ public final class RunByPatroni {
     public static void refuse(ClusterSpec spec, String instead) {
         if (spec.engine() == ClusterSpec.Engine.PATRONI) {
             throw new OrderTrouble(
-                    "%s is run by Patroni, which does this itself; use %s"
+                    "%s is managed by Patroni, which performs this operation itself; use %s"
                             .formatted(spec.name(), instead));
         }
     }

@@ -39,8 +39,8 @@ public final class SiteOrders {
                         cluster,
                         clock,
                         Key.siteTake(cluster),
-                        "move between the sites",
-                        "and ask again in a minute",
+                        "site switchover or failover",
+                        "and try again in a minute",
                         known -> known.waiting() && !known.expired(clock.instant()),
                         UNTIL_ENDED);
     }
@@ -57,7 +57,7 @@ public final class SiteOrders {
                 .orElseThrow(
                         () ->
                                 new OrderTrouble(
-                                        "the cluster file of %s has no spec.sites; docs/sites.md says how a second site is added"
+                                        "the cluster file of %s has no spec.sites; see docs/sites.md for how to add a second site"
                                                 .formatted(orders.cluster())));
     }
 
@@ -84,7 +84,8 @@ public final class SiteOrders {
                         progress.accept(
                                 order,
                                 OrderClient.look(orders.store(), journal).map(Versioned::value)),
-                waiting -> waiting.ended(SiteTake.State.REFUSED, "nobody decided in time"),
+                waiting ->
+                        waiting.ended(SiteTake.State.REFUSED, "no coordinator started it in time"),
                 sleep);
     }
 
@@ -109,9 +110,9 @@ public final class SiteOrders {
                                         rejoin.seenTo()))
                         .isEmpty()) {
                     throw new OrderTrouble(
-                            "the record of "
+                            "the rejoin record of "
                                     + rejoin.node()
-                                    + " was changed just now; run this again");
+                                    + " was changed concurrently; try again");
                 }
                 seen.add(rejoin);
             }
@@ -128,7 +129,7 @@ public final class SiteOrders {
     public static void refuseAtTwo(ClusterSpec spec, String what) {
         if (spec.sites() != null) {
             throw new OrderTrouble(
-                    "%s has two sites, and %s knows one only; take the second one out before, and add it again after (docs/sites.md)"
+                    "%s has two sites, but %s supports only one; remove the second site first, and add it again afterwards (docs/sites.md)"
                             .formatted(spec.name(), what));
         }
     }
@@ -148,7 +149,7 @@ public final class SiteOrders {
                         .filter(topology -> spec.isFar(topology.value().primary()))
                         .isPresent()) {
             throw new OrderTrouble(
-                    "site %s follows, and %s is for the site that serves; name the etcd of site %s (--etcd)"
+                    "site %s is the standby site, but %s can run only at the active site; connect to the etcd of site %s (--etcd)"
                             .formatted(sites.here(), what, sites.other()));
         }
     }

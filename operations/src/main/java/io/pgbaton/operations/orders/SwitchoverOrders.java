@@ -33,7 +33,7 @@ public final class SwitchoverOrders {
                         clock,
                         Key.switchover(cluster),
                         "switchover",
-                        "take it back with pgbaton switchover --cancel",
+                        "or cancel it with pgbaton switchover --cancel",
                         known -> !known.over(),
                         UNTIL_ENDED);
     }
@@ -86,7 +86,7 @@ public final class SwitchoverOrders {
                         waiting ->
                                 waiting.answered(
                                         SwitchoverRequest.State.CANCELLED,
-                                        "nobody decided in time",
+                                        "no coordinator started it in time",
                                         null),
                         sleep);
     }
@@ -104,7 +104,7 @@ public final class SwitchoverOrders {
                                         waiting ->
                                                 waiting.answered(
                                                         SwitchoverRequest.State.CANCELLED,
-                                                        "taken back by " + author,
+                                                        "canceled by " + author,
                                                         null)));
     }
 }

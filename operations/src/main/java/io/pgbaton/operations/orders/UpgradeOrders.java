@@ -41,7 +41,7 @@ public final class UpgradeOrders {
                         clock,
                         Key.majorUpgrade(cluster),
                         "major upgrade",
-                        "end it with pgbaton major-upgrade cancel, or finish",
+                        "or end it with pgbaton major-upgrade cancel or finish",
                         known -> !known.over(),
                         ChronoUnit.FOREVER.getDuration());
     }
@@ -85,7 +85,7 @@ public final class UpgradeOrders {
     private static void requireOwnServers(ClusterSpec spec, ClusterSpec next) {
         if (!next.name().equals(spec.name())) {
             throw new OrderTrouble(
-                    "the new side's file declares %s; it has to be the file of %s with other nodes"
+                    "the new side's cluster file declares %s, but must declare %s, with different nodes"
                             .formatted(next.name(), spec.name()));
         }
         for (ClusterSpec.Node node : next.nodes()) {
@@ -96,7 +96,7 @@ public final class UpgradeOrders {
                                             present.host().equals(node.host())
                                                     && present.port() == node.port())) {
                 throw new OrderTrouble(
-                        "%s (%s:%d) serves already; the new side's nodes need names and addresses of their own"
+                        "%s (%s:%d) is already in use; the new side's nodes need their own names and addresses"
                                 .formatted(node.name(), node.host(), node.port()));
             }
         }
@@ -110,7 +110,7 @@ public final class UpgradeOrders {
                                         spec.nodes().stream()
                                                 .anyMatch(old -> old.host().equals(node.host())))) {
             throw new OrderTrouble(
-                    "restart.command restarts the servers that serve as well; name the version in it, as in postgresql@17-main, or {node}");
+                    "restart.command would also restart the active servers; include the version in it, as in postgresql@17-main, or {node}");
         }
     }
 
@@ -124,7 +124,7 @@ public final class UpgradeOrders {
                 && present.repository().equals(next.repository())
                 && present.stanza().equals(next.stanza())) {
             throw new OrderTrouble(
-                    "the new side needs a place of its own for backups: change spec.backup.%s in its file"
+                    "the new side needs its own backup location: change spec.backup.%s in its cluster file"
                             .formatted(
                                     next.engine() == Backup.Engine.WAL_G
                                             ? "repository"
@@ -146,7 +146,7 @@ public final class UpgradeOrders {
                 .orElseThrow(
                         () ->
                                 new OrderTrouble(
-                                        "no node of the new side may be the primary beside that of "
+                                        "the new side needs a promotable node on a different host than the current primary "
                                                 + primary));
     }
 
@@ -167,14 +167,14 @@ public final class UpgradeOrders {
                 order -> {
                     if (order.moved() != back) {
                         throw new OrderTrouble(
-                                "%s is served by PostgreSQL %d already"
+                                "%s is already running on PostgreSQL %d"
                                         .formatted(
                                                 orders.cluster(),
                                                 back ? order.from() : order.to()));
                     }
                     if (order.state() != State.FOLLOWING) {
                         throw new OrderTrouble(
-                                "the other side cannot take over yet; see: pgbaton major-upgrade status");
+                                "the inactive side cannot take over yet; see: pgbaton major-upgrade status");
                     }
                     return order.ordered(author, agreed);
                 });
@@ -192,9 +192,9 @@ public final class UpgradeOrders {
                     if (order.moved() != moved) {
                         throw new OrderTrouble(
                                 moved
-                                        ? "PostgreSQL %d serves still; take the upgrade back with: pgbaton major-upgrade cancel"
+                                        ? "PostgreSQL %d is still active; to abandon the upgrade, run: pgbaton major-upgrade cancel"
                                                 .formatted(order.from())
-                                        : "PostgreSQL %d serves already; end the upgrade with: pgbaton major-upgrade finish, or go back first: pgbaton major-upgrade switchback"
+                                        : "PostgreSQL %d is already active; complete the upgrade with: pgbaton major-upgrade finish, or roll back first with: pgbaton major-upgrade switchback"
                                                 .formatted(order.to()));
                     }
                     return order.in(State.REMOVING, null);
@@ -214,7 +214,7 @@ public final class UpgradeOrders {
         return new OrderTrouble(
                 "no major upgrade of "
                         + orders.cluster()
-                        + " is under way; begin one: pgbaton major-upgrade start --to VERSION");
+                        + " is in progress; start one with: pgbaton major-upgrade start --to VERSION");
     }
 
     /** Returns the progress that each node has reported for the upgrade, by node name. */
@@ -243,7 +243,7 @@ public final class UpgradeOrders {
             if (now.isPresent()) {
                 MajorUpgrade order = now.get();
                 if (!order.id().equals(asked.id())) {
-                    throw new OrderTrouble("another major upgrade took its place");
+                    throw new OrderTrouble("the request was replaced by another major upgrade");
                 }
                 if (states.contains(order.state())) {
                     return order;

@@ -33,9 +33,9 @@ public final class PatroniFitness {
                     Defect.unfit(
                             Defect.CLUSTER,
                             others.isEmpty()
-                                    ? "no other member runs, so nobody would replace %s: start Patroni on another one"
+                                    ? "no other member is running, so no standby could replace %s: start Patroni on another node"
                                             .formatted(primary)
-                                    : "no other member may lead, so none would replace %s: remove %s, and run patronictl reload %s"
+                                    : "no other member is promotable, so none would replace %s: remove %s, and run patronictl reload %s"
                                             .formatted(
                                                     primary,
                                                     others.stream()
@@ -53,7 +53,7 @@ public final class PatroniFitness {
                                 found.add(
                                         Defect.weak(
                                                 member,
-                                                "waits for a restart%s: patronictl restart %s %s"
+                                                "has a pending restart%s: patronictl restart %s %s"
                                                         .formatted(
                                                                 settings.isEmpty()
                                                                         ? ""
@@ -77,9 +77,9 @@ public final class PatroniFitness {
                                 member ->
                                         Defect.weak(
                                                 member.getKey(),
-                                                "its Patroni's API does not answer, and others' do:"
-                                                        + " switchovers and patronictl need it; see"
-                                                        + " restapi in its file, its log, and the"
+                                                "its Patroni REST API does not respond, unlike the other members':"
+                                                        + " switchovers and patronictl need it; check"
+                                                        + " restapi in its configuration, its log, and the"
                                                         + " network"))
                         .toList()
                 : List.of();
@@ -90,7 +90,7 @@ public final class PatroniFitness {
      * it.
      */
     public static String paused(ClusterSpec spec) {
-        return "Patroni is paused (maintenance mode), and replaces no dead leader: patronictl"
+        return "Patroni is paused (maintenance mode), and will not replace a failed leader: patronictl"
                 + " resume "
                 + scope(spec);
     }

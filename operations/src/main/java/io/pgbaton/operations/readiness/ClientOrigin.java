@@ -117,7 +117,8 @@ sealed interface ClientOrigin {
                     new Ip(InetAddress.getByAddress(first)),
                     new Ip(InetAddress.getByAddress(after)));
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("an address of " + address.length + " bytes", e);
+            throw new IllegalArgumentException(
+                    "invalid IP address length: " + address.length + " bytes", e);
         }
     }
 }

@@ -119,7 +119,7 @@ final class ExtensionDifferences {
             pair.differs(
                     perhapsUnused.first(),
                     false,
-                    "lacks what the primary's host has (%s), and whether database %s uses that is unknown, because it could not be read: install the same packages, or let this role connect there"
+                    "lacks software that the primary's host has (%s), and database %s could not be read to check whether it is used: install the same packages, or allow this role to connect there"
                             .formatted(
                                     NodePair.some(perhapsUnused), NodePair.some(survey.unread())));
         }

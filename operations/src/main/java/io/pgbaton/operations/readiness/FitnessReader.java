@@ -37,7 +37,7 @@ public final class FitnessReader {
              where c ~* '^synchronous_commit=(off|false|no|0|local)$'
                and coalesce(r.rolname, '') not in %s
             union all
-            select 'everybody' from pg_settings where name = 'synchronous_commit'
+            select 'all roles' from pg_settings where name = 'synchronous_commit'
                and reset_val in ('off', 'local')
               and source not in ('user', 'database', 'database user', 'client')\
             """;

@@ -41,7 +41,7 @@ final class HbaDifferences {
         REFUSED(
                 "its pg_hba.conf would refuse %s, which the primary accepts (%s): after a failover these clients could not log in; add the line there, and reload"),
         METHOD(
-                "its pg_hba.conf has another authentication method or other options for %s than the primary's (%s): after a failover these logins may fail, or be checked differently; copy the line, and reload"),
+                "its pg_hba.conf has a different authentication method or options for %s than the primary's (%s): after a failover these logins may fail, or be checked differently; copy the line, and reload"),
         ADMITTED(
                 "its pg_hba.conf would accept %s, which the primary rejects (%s): copy the line, and reload"),
         UNKNOWN(

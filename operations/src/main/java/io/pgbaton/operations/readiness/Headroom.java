@@ -40,20 +40,20 @@ public record Headroom(long connections, long senders, long ids, String database
             found.add(
                     Defect.urgent(
                             node,
-                            "lets no more clients in, since max_connections are used up: see who has them in"
-                                    + " pg_stat_activity, end idle ones by pg_terminate_backend(pid), and lead"
+                            "accepts no more clients, because max_connections is reached: check"
+                                    + " pg_stat_activity, terminate idle sessions with pg_terminate_backend(pid), and route"
                                     + " clients through a pool"));
         }
         if (senders <= 0) {
             found.add(
                     Defect.weak(
                             node,
-                            "lets no more standbys in, since max_wal_senders are used up: see who has them in"
-                                    + " pg_stat_replication, or raise it"));
+                            "accepts no more standbys, because max_wal_senders is reached: check"
+                                    + " pg_stat_replication, or raise the setting"));
         }
         if (ids < FEW_IDS) {
             String text =
-                    "database %s has ids for %d million more transactions, and then takes no writes: end old transactions (pg_stat_activity, pg_prepared_xacts), drop slots that nobody uses, and run vacuum there"
+                    "database %s is %d million transactions away from transaction ID wraparound, at which it stops accepting writes: end old transactions (pg_stat_activity, pg_prepared_xacts), drop unused replication slots, and vacuum the database"
                             .formatted(database, Math.max(0, ids / MILLION));
             found.add(ids < LAST_IDS ? Defect.urgent(node, text) : Defect.weak(node, text));
         }

@@ -20,7 +20,7 @@ public enum Keeper {
     String set(String name, String value) {
         return this == PATRONI
                 ? "patronictl edit-config --pg %s=%s".formatted(name, value)
-                : "there, as a superuser: alter system set %s = '%s'".formatted(name, value);
+                : "on that node, as a superuser: alter system set %s = '%s'".formatted(name, value);
     }
 
     /** Returns advice on changing and reloading a setting that needs no restart. */
@@ -32,25 +32,27 @@ public enum Keeper {
         if (this == PATRONI) {
             return "patronictl restart " + scope(spec) + " " + node;
         }
-        return spec.restart() == null ? "restart its PostgreSQL" : "pgbaton restart --node " + node;
+        return spec.restart() == null
+                ? "restart PostgreSQL on that node"
+                : "pgbaton restart --node " + node;
     }
 
     /** Returns advice on re-cloning a standby. */
     String reclone(ClusterSpec spec, String standby) {
         return switch (this) {
             case PGBATON ->
-                    "run pgbaton node prepare with --reclone there before its PostgreSQL starts";
+                    "run pgbaton node prepare with --reclone on that standby before PostgreSQL starts";
             case PATRONI -> "run patronictl reinit " + scope(spec) + " " + standby;
-            case OTHERS -> "copy it anew by pg_basebackup";
+            case OTHERS -> "re-clone it with pg_basebackup";
         };
     }
 
     /** Returns advice on excluding a node from promotion. */
     String neverPromote() {
         return switch (this) {
-            case PGBATON -> "write promotable: false";
+            case PGBATON -> "set promotable: false";
             case PATRONI -> "give it the tag nofailover";
-            case OTHERS -> "do not count on it for a failover";
+            case OTHERS -> "do not rely on it for a failover";
         };
     }
 

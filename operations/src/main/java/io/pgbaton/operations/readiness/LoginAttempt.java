@@ -55,7 +55,7 @@ public record LoginAttempt(String from, String to, Result result, String detail)
             return "correct pg_hba.conf, and reload";
         }
         if (detail.contains("max_wal_senders")) {
-            return "end replication connections that are not needed, or raise max_wal_senders";
+            return "close unneeded replication connections, or raise max_wal_senders";
         }
         if (detail.contains("certificate")
                 || detail.contains("SSL")

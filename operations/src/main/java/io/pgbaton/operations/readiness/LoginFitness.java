@@ -40,7 +40,7 @@ final class LoginFitness {
                         Defect.unfit(
                                 node,
                                 who
-                                        + " lets no new connection in: alter "
+                                        + " does not allow new connections: alter "
                                         + who
                                         + (login.role() == null
                                                 ? " with allow_connections true"
@@ -65,7 +65,7 @@ final class LoginFitness {
                 found.add(
                         Defect.weak(
                                 node,
-                                "the password of %1$s ends on %2$s, and then nobody new is let in: alter %1$s valid until 'infinity'"
+                                "the password of %1$s expires on %2$s, after which new logins fail: alter %1$s valid until 'infinity'"
                                         .formatted(
                                                 who, LocalDate.ofInstant(until, ZoneOffset.UTC))));
             }
@@ -74,7 +74,7 @@ final class LoginFitness {
             found.add(
                     Defect.stuck(
                             node,
-                            "a superuser's session has the lock or the name of pgbaton's own, which cannot end it: as a superuser, select pg_terminate_backend(%s)"
+                            "a superuser session is using the advisory lock or application_name of pgbaton's control sessions, and pgbaton cannot terminate it: as a superuser, select pg_terminate_backend(%s)"
                                     .formatted(
                                             String.join(
                                                     "), pg_terminate_backend(",

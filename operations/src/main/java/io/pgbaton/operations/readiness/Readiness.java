@@ -143,7 +143,7 @@ public record Readiness(
                 found.add(
                         Defect.weak(
                                 node.name(),
-                                "shows a certificate that expires on %s; renew it"
+                                "has a TLS certificate that expires on %s; renew it"
                                         .formatted(LocalDate.ofInstant(end, ZoneOffset.UTC))));
             }
         }
@@ -212,7 +212,7 @@ public record Readiness(
         if (hba == null) {
             unknown.put(
                     node,
-                    "whether it lets %s follow, since its pg_hba_file_rules may not be read"
+                    "whether it accepts replication connections from %s, because this role may not read its pg_hba_file_rules"
                             .formatted(role.user()));
             return List.of();
         }
@@ -246,7 +246,7 @@ public record Readiness(
         if (!open.isEmpty()) {
             unknown.put(
                     node,
-                    "whether it lets %s follow from %s: its pg_hba.conf goes by samenet or by host names"
+                    "whether it accepts replication connections by %s from %s: its pg_hba.conf uses samenet or host names"
                             .formatted(role.user(), String.join(", ", open)));
         }
         List<Defect> found = new ArrayList<>();
@@ -254,21 +254,21 @@ public record Readiness(
             found.add(
                     Defect.unfit(
                             node,
-                            "has no line for replication by %s from %s in its pg_hba.conf: once it is the primary, that one cannot follow; add the line, and reload"
+                            "has no line for replication by %s from %s in its pg_hba.conf: once it is the primary, a standby there could not stream from it; add the line, and reload"
                                     .formatted(role.user(), String.join(", ", following))));
         }
         if (!returning.isEmpty()) {
             found.add(
                     Defect.weak(
                             node,
-                            "has no line for replication by %s from %s in its pg_hba.conf: after a failover the old primary could not come back from that address; add the line, and reload"
+                            "has no line for replication by %s from %s in its pg_hba.conf: after a failover the old primary could not rejoin from that address; add the line, and reload"
                                     .formatted(role.user(), String.join(", ", returning))));
         }
         if (!rebuilt.isEmpty()) {
             found.add(
                     Defect.weak(
                             node,
-                            "has no line for database postgres by %s from %s in its pg_hba.conf: once it is the primary, an old one cannot come back"
+                            "has no line for database postgres by %s from %s in its pg_hba.conf: once it is the primary, an old primary could not rejoin with pg_rewind"
                                     .formatted(role.user(), String.join(", ", rebuilt))));
         }
         return found;
@@ -284,7 +284,7 @@ public record Readiness(
             found.add(
                     Defect.stuck(
                             node,
-                            "tables or functions of schema pgbaton are missing: run the grants again"
+                            "tables or functions of schema pgbaton are missing: run grants.sql again"
                                     + " on the primary"));
         } else if (!grants.needed().isEmpty()) {
             found.add(Defect.stuck(node, missing(grants.needed())));
@@ -298,7 +298,7 @@ public record Readiness(
                 found.add(
                         Defect.weak(
                                 node,
-                                "%s is %s: a primary that has gone silent is noticed late; 3s is advised"
+                                "%s is %s: an unresponsive primary is detected late; 3s is recommended"
                                         .formatted(
                                                 setting,
                                                 value.isZero() ? "off" : Quantity.text(value))));
@@ -346,7 +346,7 @@ public record Readiness(
             found.add(
                     Defect.weak(
                             node,
-                            "wal_log_hints is off, and there are no data checksums: once it was the primary it can only be copied anew; %s, then %s"
+                            "wal_log_hints and data checksums are off: pg_rewind cannot be used, so as an old primary it would have to be re-cloned; %s, then %s"
                                     .formatted(
                                             keeper.set("wal_log_hints", "on"),
                                             keeper.restart(spec, node))));
@@ -357,7 +357,7 @@ public record Readiness(
                             node,
                             "a failover can lose commits of "
                                     + String.join(", ", fitness.weak())
-                                    + " (synchronous_commit): set it to on there, or accept the loss"));
+                                    + " (synchronous_commit): set it to on for them, or accept the risk of data loss"));
         }
         return found;
     }

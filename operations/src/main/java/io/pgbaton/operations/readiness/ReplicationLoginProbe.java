@@ -108,6 +108,6 @@ public final class ReplicationLoginProbe {
                 }
             }
         }
-        return "no answer within 2 s";
+        return "no response within 2 s";
     }
 }

@@ -87,7 +87,7 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
                     Optional.of(
                             Defect.unfit(
                                     first.to(),
-                                    "%s cannot log in there as the replication role %s (%s), so a stream from there cannot start, or restart after an interruption: %s"
+                                    "%s cannot log in to this node as the replication role %s (%s), so streaming from it cannot start, or resume after an interruption: %s"
                                             .formatted(
                                                     who,
                                                     role.user(),
@@ -97,7 +97,7 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
                     Optional.of(
                             Defect.weak(
                                     first.to(),
-                                    "%s cannot log in to database postgres there as the replication role %s (%s), which pg_rewind needs to bring an old primary back: %s"
+                                    "%s cannot log in to database postgres on this node as the replication role %s (%s), which pg_rewind needs to rejoin an old primary: %s"
                                             .formatted(
                                                     who,
                                                     role.user(),

@@ -104,7 +104,7 @@ final class SettingDifferences {
             Stream.of(
                             rules(
                                     differ(value -> value),
-                                    "clients could use other TLS versions only",
+                                    "clients would be limited to different TLS versions",
                                     "ssl_min_protocol_version ssl_max_protocol_version"),
                             rules(
                                     (primary, standby) -> !primary.isEmpty() && standby.isEmpty(),
@@ -348,7 +348,7 @@ final class SettingDifferences {
                                     name,
                                     standby == null
                                             ? "is set only on the primary"
-                                            : "has another value than on the primary",
+                                            : "has a different value than on the primary",
                                     RESULTS));
         }
     }

@@ -18,7 +18,7 @@ final class SettingsFitness {
 
     private static final List<String> LEVELS = List.of("minimal", "replica", "logical");
 
-    private static final String CORRECT = "; correct that, and reload";
+    private static final String CORRECT = "; fix the error, and reload";
 
     private final Keeper keeper;
     private final ClusterSpec spec;
@@ -71,7 +71,7 @@ final class SettingsFitness {
         if (settings.isOff("hot_standby")) {
             tell(
                     "hot_standby",
-                    "hot_standby is off: as a standby it takes no connections, and no failover can"
+                    "hot_standby is off: as a standby it accepts no connections, so a failover cannot"
                             + " use it; "
                             + set("hot_standby", "on"));
         }
@@ -88,11 +88,11 @@ final class SettingsFitness {
                         .toList();
         if (!waiting.isEmpty()) {
             weak(
-                    "%s: changed, and not in force before a restart; %s"
+                    "%s: changed, but pending a restart; %s"
                             .formatted(
                                     String.join(", ", waiting),
                                     isTooLow()
-                                            ? "correct its limits before it is restarted"
+                                            ? "raise its limits to the primary's before restarting it"
                                             : restart()));
         }
         return found;
@@ -105,13 +105,13 @@ final class SettingsFitness {
             return Optional.of(
                     Defect.stuck(
                             node,
-                            "takes nothing from its configuration files any more, and would not start: "
+                            "can no longer reload its configuration files, and would fail to start: "
                                     + flaws
                                     + CORRECT));
         }
         return flaws.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Defect.weak(node, "would not start again: " + flaws + CORRECT));
+                : Optional.of(Defect.weak(node, "would fail to restart: " + flaws + CORRECT));
     }
 
     private void written() {
@@ -122,13 +122,13 @@ final class SettingsFitness {
                         Defect.stuck(
                                 node,
                                 name
-                                        + " is fixed on the server's command line, and a failover has to change"
-                                        + " it; take it away there, and restart"));
+                                        + " is set on the server's command line, so a failover cannot change"
+                                        + " it; remove it from the command line, and restart"));
             } else if (setting.isOfSessions() && setting.now().equals("on")) {
                 found.add(
                         Defect.stuck(
                                 node,
-                                "%1$s is on for pgbaton's sessions, whatever a failover writes: begin read write; alter %2$s reset %1$s; commit"
+                                "%1$s is on for pgbaton's sessions, which overrides the value that a failover sets: begin read write; alter %2$s reset %1$s; commit"
                                         .formatted(name, owner(setting.source()))));
             }
         }
@@ -152,7 +152,7 @@ final class SettingsFitness {
             if (!settings.get(name).next().isEmpty()) {
                 tell(
                         name,
-                        "%s is set, perhaps since a restore: as a standby it would stop there, or not start; %s"
+                        "%s is set, perhaps left over from a restore: as a standby it would stop at that target, or fail to start; %s"
                                 .formatted(name, set(name, "")));
             }
         }
@@ -184,7 +184,7 @@ final class SettingsFitness {
         }
         told.add(name);
         String text =
-                "%s is %d, and %s has %d: it cannot follow that one; %s"
+                "%s is %d, but %s has %d: it could not be a standby of that node; %s"
                         .formatted(
                                 name,
                                 settings.next(name),
@@ -197,7 +197,7 @@ final class SettingsFitness {
                         && settings.now(name) < most.settings().now(name);
         found.add(
                 stopped
-                        ? Defect.unfit(node, "does not replay any more: " + text)
+                        ? Defect.unfit(node, "has stopped replaying WAL: " + text)
                         : Defect.weak(node, text));
     }
 
@@ -211,14 +211,14 @@ final class SettingsFitness {
             found.add(
                     Defect.unfit(
                             node,
-                            "wal_level is minimal: nobody could follow it; "
+                            "wal_level is minimal: no standby could stream from it; "
                                     + set("wal_level", "replica")));
             told.add("wal_level");
         } else if (less && leads()) {
             tell(
                     "wal_level",
-                    "wal_level is lower than the primary's: logical replication would end with the"
-                            + " next move; "
+                    "wal_level is lower than the primary's: logical replication would stop after a"
+                            + " failover or switchover to it; "
                             + set("wal_level", "logical"));
         }
     }
@@ -251,7 +251,7 @@ final class SettingsFitness {
         if (there < needed) {
             tell(
                     name,
-                    "%s is %d, and a primary of this cluster needs %d at least; %s"
+                    "%s is %d, but a primary of this cluster needs at least %d; %s"
                             .formatted(name, there, needed, set(name, String.valueOf(needed))));
         }
     }
@@ -264,8 +264,8 @@ final class SettingsFitness {
         if (settings.bytes("wal_keep_size") == 0) {
             tell(
                     "wal_keep_size",
-                    "wal_keep_size is 0: once it was the primary, all its data would have to be copied"
-                            + " anew; "
+                    "wal_keep_size is 0: as an old primary it could not be rewound, and would have to be"
+                            + " re-cloned; "
                             + keeper.load("wal_keep_size", "1GB"));
         }
     }
@@ -286,7 +286,7 @@ final class SettingsFitness {
     /** Returns advice on restarting the node, or on what to do first if it would not start. */
     private String restart() {
         if (!settings.flaws().isEmpty()) {
-            return "correct the errors in its configuration files before it is restarted";
+            return "fix the errors in its configuration files before restarting it";
         }
         return keeper == Keeper.PATRONI
                 ? keeper.restart(spec, node)

@@ -96,7 +96,7 @@ final class WalFitness {
             told(slot).ifPresent(text -> found.add(Defect.weak(node, text)));
         }
         if (wal.size() > most() && found.isEmpty()) {
-            found.add(Defect.weak(node, "pg_wal has " + megabytes(wal.size()) + cause()));
+            found.add(Defect.weak(node, "pg_wal holds " + megabytes(wal.size()) + cause()));
         }
         return found;
     }
@@ -122,20 +122,20 @@ final class WalFitness {
         if (slot.kept() <= (slot.active() || upgrade ? most() : OF_AN_ABSENCE)) {
             return Optional.empty();
         }
-        String keeps = "keeps " + megabytes(slot.kept()) + " of WAL for ";
+        String keeps = "retains " + megabytes(slot.kept()) + " of WAL for ";
         String bound = bound();
         if (standby.isPresent()) {
             return Optional.of(
                     slot.active()
-                            ? keeps + standby.get() + ", which lags behind" + bound
-                            : "%s%s, which is away%s%s: start it%s"
+                            ? keeps + standby.get() + ", which is lagging" + bound
+                            : "%s%s, which has been disconnected%s%s: start it%s"
                                     .formatted(
                                             keeps,
                                             standby.get(),
                                             since(slot.idleSince()),
                                             bound,
                                             keeper == Keeper.PGBATON
-                                                    ? ", or take it out of the cluster file"
+                                                    ? ", or remove it from the cluster file"
                                                     : ""));
         }
         if (upgrade) {
@@ -143,14 +143,14 @@ final class WalFitness {
                     keeps
                             + "the major upgrade"
                             + bound
-                            + ": see pgbaton major-upgrade status, and if there is no room, cancel it");
+                            + ": see pgbaton major-upgrade status, and cancel the upgrade if disk space runs out");
         }
         String drop = "select pg_drop_replication_slot('" + slot.name().replace("'", "''") + "')";
         return Optional.of(
                 slot.active()
-                        ? "%sthe replication slot %s, whose consumer is there and confirms nothing%s: restart that consumer"
+                        ? "%sthe replication slot %s, whose consumer is connected but confirms nothing%s: restart that consumer"
                                 .formatted(keeps, slot.name(), bound)
-                        : "%sthe replication slot %s, which nobody uses%s%s: if nobody will, %s"
+                        : "%sthe replication slot %s, which has been inactive%s%s: if it is no longer needed, %s"
                                 .formatted(
                                         keeps, slot.name(), since(slot.idleSince()), bound, drop));
     }
@@ -162,14 +162,14 @@ final class WalFitness {
         return switch (slot.status()) {
             case "lost" ->
                     Optional.of(
-                            "has invalidated the slot that kept the WAL that %s needs (%s): without a restore_command, %s"
+                            "has invalidated the slot that retained the WAL that %s needs (%s): without a restore_command, %s"
                                     .formatted(
                                             standby,
                                             SlotInvalidation.cause(slot.invalidation()),
                                             keeper.reclone(spec, standby)));
             case "unreserved" ->
                     Optional.of(
-                            "is about to remove WAL that %s needs (max_slot_wal_keep_size): start it now"
+                            "is about to remove WAL that %s needs (max_slot_wal_keep_size): start that standby now"
                                     .formatted(standby));
             default -> Optional.empty();
         };
@@ -179,18 +179,18 @@ final class WalFitness {
     private String bound() {
         long most = settings.bytes("max_slot_wal_keep_size");
         return most < 0
-                ? ", until the disk is full (max_slot_wal_keep_size is not set)"
-                : ", up to " + megabytes(most) + " (max_slot_wal_keep_size)";
+                ? "; this can grow until the disk is full (max_slot_wal_keep_size is not set)"
+                : "; this can grow to " + megabytes(most) + " (max_slot_wal_keep_size)";
     }
 
     private String cause() {
         Instant since = wal.unarchived();
         return since == null
-                ? ", far more than max_wal_size: see archive_command, checkpoints that do not end, and the disk"
+                ? ", far more than max_wal_size: check archive_command, whether checkpoints complete, and the disk"
                 : ", and"
                         + since(since)
-                        + " no segment could be archived: correct archive_command or what it needs;"
-                        + " the server's log has its errors";
+                        + " no segment could be archived: fix archive_command;"
+                        + " see the server log for the errors";
     }
 
     /**

@@ -75,7 +75,7 @@ public sealed interface BackInTime {
             return Optional.of(
                     ready
                             ? new Copy(order, order.source())
-                            : new Wait("waits for the data of " + order.source()));
+                            : new Wait("is waiting for the restored data on " + order.source()));
         }
         Set<String> running = new TreeSet<>(concerned);
         running.remove(node);
@@ -84,7 +84,9 @@ public sealed interface BackInTime {
         return Optional.of(
                 running.isEmpty()
                         ? new Restore(order)
-                        : new Wait("waits until these are stopped: " + String.join(", ", running)));
+                        : new Wait(
+                                "is waiting for these nodes to stop: "
+                                        + String.join(", ", running)));
     }
 
     /**

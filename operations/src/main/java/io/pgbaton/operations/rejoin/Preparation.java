@@ -136,7 +136,7 @@ public sealed interface Preparation {
             return new AsItIs("the cluster is not adopted");
         }
         if (known.lost()) {
-            return new AsItIs("etcd has lost data: what the nodes have on record counts");
+            return new AsItIs("etcd has lost data, so the nodes' own records take precedence");
         }
         boolean open =
                 journal != null
@@ -150,13 +150,13 @@ public sealed interface Preparation {
     private static Preparation sealed(Node node, Known known, Topology topology) {
         boolean rebuilt = node.onRecord(known, topology.epoch()) && node.mayReclone();
         if (node.standby() && !rebuilt) {
-            return new AsItIs("it is a standby; the decider sends it to the primary");
+            return new AsItIs("it is a standby; the coordinator will point it to the primary");
         }
         if (node.promise().epoch().compareTo(topology.epoch()) > 0) {
             return new Wait(
-                    "it has obeyed epoch "
+                    "it has promised epoch "
                             + node.promise().epoch()
-                            + ", which is not sealed; the newest is "
+                            + ", which is not sealed; the latest sealed epoch is "
                             + topology.epoch());
         }
         return node.name().equals(topology.primary())
@@ -176,11 +176,11 @@ public sealed interface Preparation {
                     known, candidate == null ? open.oldPrimary() : candidate.node(), epoch);
         }
         if (node.standby()) {
-            return new AsItIs("it is a standby; the decider sends it to the primary");
+            return new AsItIs("it is a standby; the coordinator will point it to the primary");
         }
         return asked(node, known, open, sealed.epoch())
-                ? new AsItIs("nobody else can be the primary of epoch " + epoch)
-                : new Wait("a recovery to epoch " + epoch + " is under way");
+                ? new AsItIs("no other node can be the primary of epoch " + epoch)
+                : new Wait("a recovery to epoch " + epoch + " is in progress");
     }
 
     /**

@@ -137,7 +137,7 @@ public record SitePreparation(
                         .orElse(Epoch.NONE);
         Predicate<Epoch> later = epoch -> !sites.owns(epoch) && epoch.compareTo(ours) > 0;
         Preparation replaced =
-                new Preparation.Wait("site " + sites.other() + " has taken the writes");
+                new Preparation.Wait("site " + sites.other() + " has become the active site");
         if (later.test(node.promise().epoch())
                 || (record != null && later.test(record.replacedIn()))) {
             return replaced;
@@ -163,7 +163,7 @@ public record SitePreparation(
         return !far.isEmpty() || record == null || sites.afterOutage() == Sites.AfterOutage.SERVE
                 ? usual
                 : new Preparation.Wait(
-                        "site %s was down as a whole, and site %s does not say whether it serves; see pgbaton site status"
+                        "all of site %s was down, and site %s cannot be reached to check whether it is active; see pgbaton site status"
                                 .formatted(sites.here(), sites.other()));
     }
 }

@@ -80,7 +80,7 @@ public record ClusterStatus(
         boolean primary = nodes.stream().anyMatch(node -> node.role().contains("primary"));
         return !quorum && standbys && !primary
                 ? Optional.of(
-                        "No node takes writes: Patroni takes the role from its leader without etcd,"
+                        "No node accepts writes: Patroni demotes its leader when etcd is unavailable,"
                                 + " unless its failsafe_mode is on.")
                 : Optional.empty();
     }

@@ -82,6 +82,6 @@ final class CurrentOutlook {
                 topology.epoch(),
                 List.of(
                         new Outlook.Loss(
-                                topology.primary(), harm, "no standby is promoted: " + why)));
+                                topology.primary(), harm, "no standby would be promoted: " + why)));
     }
 }

@@ -88,7 +88,9 @@ public record Headline(Tone tone, String text) {
         }
         if (suspicion != null) {
             return new Headline(
-                    Tone.BUSY, suspicion.primary() + " may be dead: clients wait for the verdict.");
+                    Tone.BUSY,
+                    suspicion.primary()
+                            + " may be down: clients are paused until that is decided.");
         }
         Optional<StandingAlert> unproven =
                 status.alerts().stream().filter(a -> a.alert().equals(UNPROVEN)).findFirst();
@@ -100,15 +102,15 @@ public record Headline(Tone tone, String text) {
         if (unwritable.isPresent()) {
             return new Headline(
                     Tone.TROUBLE,
-                    "%s is the primary on record, and accepts no writes: it is %s."
+                    "%s is the recorded primary, but accepts no writes: it is %s."
                             .formatted(topology.primary(), unwritable.get()));
         }
         if (status.decider() == null) {
             return new Headline(
                     Tone.TROUBLE,
                     topology.primary()
-                            + " takes the writes. No failover-coordinator runs: were it to die, nobody"
-                            + " would replace it.");
+                            + " is the primary. No failover-coordinator is running, so no failover is"
+                            + " possible.");
         }
         return standing(status, topology);
     }
@@ -156,7 +158,7 @@ public record Headline(Tone tone, String text) {
                                                 .startsWith("writable"))
                         .map(ClusterStatus.NodeLine::node)
                         .toList();
-        return "No failover is possible: %s. The monitors see %s accept writes."
+        return "No failover is possible: %s. The health-monitors see %s accepting writes."
                 .formatted(
                         refusal.reason(),
                         writable.isEmpty() ? "no node" : String.join(" and ", writable));
@@ -173,18 +175,18 @@ public record Headline(Tone tone, String text) {
         if (gone.stream().anyMatch(node -> node.node().equals(topology.primary()))) {
             return new Headline(
                     Tone.TROUBLE,
-                    topology.primary() + " should take the writes, and does not answer.");
+                    topology.primary() + " is the recorded primary, but does not respond.");
         }
-        StringBuilder text = new StringBuilder(topology.primary() + " takes the writes; ");
+        StringBuilder text = new StringBuilder(topology.primary() + " is the primary; ");
         int voters = topology.rule().voters().size();
         text.append(
                 topology.rule().synchronous()
-                        ? "a commit waits for %d of %d %s."
+                        ? "each commit waits for %d of %d %s."
                                 .formatted(
                                         topology.rule().n(),
                                         voters,
                                         voters == 1 ? "standby" : "standbys")
-                        : "a commit waits for no standby, and may be lost with it.");
+                        : "commits do not wait for any standby, and may be lost if it fails.");
         gone.forEach(node -> text.append(" %s is %s.".formatted(node.node(), node.state())));
         SiteReport site = status.site();
         if (site != null) {
@@ -215,15 +217,18 @@ public record Headline(Tone tone, String text) {
     private static Headline adoption(ClusterStatus status) {
         Refusal refusal = status.refusal();
         return refusal == null
-                ? new Headline(Tone.BUSY, "Declared, and not adopted yet.")
-                : new Headline(Tone.TROUBLE, "Declared, and not adopted: " + refusal.reason());
+                ? new Headline(Tone.BUSY, "The cluster is declared, but not adopted yet.")
+                : new Headline(
+                        Tone.TROUBLE,
+                        "The cluster is declared, but its adoption was refused: "
+                                + refusal.reason());
     }
 
     private static String restoring(Restoration order) {
         String doing = order.answer();
-        return "The cluster goes back to %s, and takes no writes%s."
+        return "The cluster is being restored to %s, and accepts no writes%s."
                 .formatted(
-                        order.until() == null ? "its newest backup" : order.until(),
+                        order.until() == null ? "the end of the WAL archive" : order.until(),
                         doing == null ? "" : ": " + doing);
     }
 
@@ -231,8 +236,8 @@ public record Headline(Tone tone, String text) {
         Journal.Candidate candidate = journal.candidate();
         String phase = journal.phase().name().toLowerCase(Locale.ROOT);
         return candidate == null
-                ? "The writes leave %s: %s.".formatted(journal.oldPrimary(), phase)
-                : "The writes move from %s to %s: %s."
+                ? "Replacing the primary %s (phase: %s).".formatted(journal.oldPrimary(), phase)
+                : "Replacing the primary %s with %s (phase: %s)."
                         .formatted(journal.oldPrimary(), candidate.node(), phase);
     }
 
@@ -241,7 +246,7 @@ public record Headline(Tone tone, String text) {
         String found = VerdictText.of(primary, verdict.verdict());
         return refusal == null
                 ? found + ": " + verdict.reason() + "."
-                : found + ", and nobody takes its place: " + refusal.reason() + ".";
+                : found + ", and no standby is being promoted: " + refusal.reason() + ".";
     }
 
     private static String withoutStore(ClusterStatus status) {
@@ -249,10 +254,14 @@ public record Headline(Tone tone, String text) {
                 status.nodes().stream()
                         .filter(node -> node.role().startsWith("primary"))
                         .findFirst()
-                        .map(node -> "The monitors see " + node.node() + " take the writes. ")
+                        .map(
+                                node ->
+                                        "The health-monitors see "
+                                                + node.node()
+                                                + " accepting writes. ")
                         .orElseGet(() -> status.demoted().map(text -> text + " ").orElse(""));
         return seen
-                + "etcd has no quorum: nothing is decided, nothing is demoted; a primary that dies is"
-                + " not replaced. Start its members.";
+                + "etcd has no quorum: pgbaton cannot promote or demote any node, so no failover is"
+                + " possible. Start the etcd members.";
     }
 }

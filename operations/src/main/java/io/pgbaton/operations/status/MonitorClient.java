@@ -122,13 +122,13 @@ public final class MonitorClient implements AutoCloseable {
                 e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
         return switch (cause) {
             case ServiceRefusal refusal -> String.valueOf(refusal.getMessage());
-            case UncheckedIOException u -> "answers something that is no list of observations";
-            case TimeoutException t -> "does not answer within " + PATIENCE.toSeconds() + " s";
-            case HttpTimeoutException t -> "does not answer within " + PATIENCE.toSeconds() + " s";
+            case UncheckedIOException u -> "returned a response that is not a list of observations";
+            case TimeoutException t -> "did not respond within " + PATIENCE.toSeconds() + " s";
+            case HttpTimeoutException t -> "did not respond within " + PATIENCE.toSeconds() + " s";
             case ConnectException c -> "refuses connections";
             case IOException io when io.getCause() instanceof EOFException ->
-                    "ends the connection without an answer; where it speaks HTTPS, write https://";
-            default -> "does not answer (" + cause.getClass().getSimpleName() + ")";
+                    "closed the connection without a response; if it uses HTTPS, specify https://";
+            default -> "did not respond (" + cause.getClass().getSimpleName() + ")";
         };
     }
 

@@ -91,13 +91,13 @@ final class PoolLines {
                 reached.stream().max(Comparator.comparing(PoolObserved::at)).orElseThrow();
         String remarks = newest.remarks() == null ? "" : "; " + String.join("; ", newest.remarks());
         if (newest.targets().isEmpty()) {
-            return "leads nowhere" + remarks;
+            return "routes to no server" + remarks;
         }
         Optional<String> astray =
                 newest.targets().values().stream()
                         .filter(t -> brought != null && !t.equals(brought.target()))
                         .findFirst();
-        String leads = astray.map(t -> ", leads to " + t + " instead").orElse("");
+        String leads = astray.map(t -> ", routes to " + t + " instead").orElse("");
         if (!newest.paused().isEmpty()) {
             return "paused: " + String.join(", ", newest.paused()) + leads + remarks;
         }
@@ -109,8 +109,8 @@ final class PoolLines {
                         .map(
                                 logins ->
                                         (logins.ownOnly()
-                                                        ? "lets the health-monitor no longer in: "
-                                                        : "lets nobody new in: ")
+                                                        ? "rejects new logins from the health-monitor: "
+                                                        : "accepts no new logins: ")
                                                 + logins.detail())
                         .orElse("serving")
                 + leads

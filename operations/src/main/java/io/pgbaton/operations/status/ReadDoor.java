@@ -25,33 +25,33 @@ record ReadDoor(List<NodeLine> nodes, Reads reads, boolean moving) {
 
     private @Nullable String ofPrimary(NodeLine node) {
         if (reads.whenNone() == Reads.WhenNone.REFUSE) {
-            return "it is the primary, and reads.whenNone of the cluster file does not lead there";
+            return "it is the primary, and reads.whenNone in the cluster file does not allow reads from it";
         }
         if (moving) {
-            return "the write role is moving";
+            return "a failover or switchover is in progress";
         }
         if (node.timeline() == null) {
-            return "it is the primary, and does not answer: " + node.state();
+            return "it is the primary, and does not respond: " + node.state();
         }
         return nodes.stream().anyMatch(n -> !n.role().equals(PRIMARY) && ofStandby(n) == null)
-                ? "it is the primary, and a standby serves"
+                ? "it is the primary, and a standby is available for reads"
                 : null;
     }
 
     private @Nullable String ofStandby(NodeLine node) {
         if (!node.role().equals("standby")) {
-            return "it is no standby now, but " + node.role();
+            return "it is not a standby; its role is " + node.role();
         }
         if (!node.state().startsWith("streaming")) {
             return "it does not stream from the primary: " + node.state();
         }
         Double lag = node.lagSeconds();
         if (lag == null) {
-            return "nobody knows how far it is behind";
+            return "its replication lag is unknown";
         }
         Duration behind = Duration.ofMillis(Math.round(lag * 1000));
         return behind.compareTo(reads.maxLag()) > 0
-                ? "it is %.1f s behind; reads.maxLag of the cluster file allows %s"
+                ? "it is %.1f s behind; reads.maxLag in the cluster file allows %s"
                         .formatted(lag, Quantity.text(reads.maxLag()))
                 : null;
     }

@@ -41,7 +41,7 @@ public final class Shortcomings {
     private static List<String> parts(ClusterStatus status) {
         List<String> found = new ArrayList<>();
         if (status.nodes().isEmpty()) {
-            found.add("no node is known");
+            found.add("no nodes are known");
         }
         for (ClusterStatus.NodeLine node : status.nodes()) {
             if (!WELL_NODES.contains(node.role() + " " + node.state())) {
@@ -52,12 +52,12 @@ public final class Shortcomings {
             if (!pool.state().equals("serving")) {
                 found.add("pool " + pool.pool() + ": " + pool.state());
             } else if (behind(pool, status)) {
-                found.add("pool " + pool.pool() + " is not led to the present primary yet");
+                found.add("pool " + pool.pool() + " is not routed to the current primary yet");
             }
         }
         status.vantages().stream()
                 .filter(vantage -> vantage.alive().isEmpty())
-                .forEach(v -> found.add("no health-monitor runs at vantage " + v.vantage()));
+                .forEach(v -> found.add("no health-monitor is running at vantage " + v.vantage()));
         return found;
     }
 
@@ -71,22 +71,22 @@ public final class Shortcomings {
         List<String> found = new ArrayList<>();
         Topology topology = status.topology();
         if (status.degraded()) {
-            found.add("commits wait for fewer standbys than the cluster file says");
+            found.add("commits wait for fewer standbys than the cluster file requires");
         }
         if (topology != null && topology.pending() != null) {
-            found.add("the standbys that commits wait for are being changed");
+            found.add("a change of the synchronous standbys is in progress");
         }
         Hold hold = status.hold();
         if (hold != null) {
-            found.add("automatic failovers are held: " + hold.reason());
+            found.add("automatic failovers are on hold: " + hold.reason());
         }
         if (Stream.of(status.switchover(), status.failover(), status.restart())
                 .anyMatch(Objects::nonNull)) {
-            found.add("a switchover, failover or restart is asked for, and not over");
+            found.add("a switchover, failover or restart is pending or in progress");
         }
         ClusterStatus.UpgradeLine upgrade = status.majorUpgrade();
         if (upgrade != null) {
-            found.add("a major upgrade is not over: " + upgrade.text());
+            found.add("a major upgrade is in progress: " + upgrade.text());
         }
         return found;
     }

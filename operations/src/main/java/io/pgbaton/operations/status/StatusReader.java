@@ -189,7 +189,8 @@ public final class StatusReader {
             notes.add(e.getMessage());
             return null;
         } catch (InvalidSpec e) {
-            notes.add("the stored cluster file does not read with this version: " + e.getMessage());
+            notes.add(
+                    "the stored cluster file cannot be parsed by this version: " + e.getMessage());
             return null;
         }
     }

@@ -24,23 +24,23 @@ public record Difference(Kind kind, String name) {
     /** The kinds of difference, each with its message. */
     enum Kind {
         CHANGED(
-                "only one side has these changes, which are not replicated: %s; make them on the other one, too (major-upgrade.md#changes-meanwhile)"),
+                "these changes are not replicated, and were made on only one side: %s; make them on the other side too (major-upgrade.md#changes-meanwhile)"),
         PASSWORD(
-                "each side has another secret for these, and a pool that knows one of them would be kept out: %s; copy it to the other side (major-upgrade.md#passwords)"),
+                "these password secrets differ between the sides, so a pool could log in to only one side: %s; copy each secret to the other side (major-upgrade.md#passwords)"),
         LEFT_OUT(
-                "these are not replicated: %s; drop them on both sides, or begin the upgrade again"),
+                "these are not replicated: %s; drop them on both sides, or start the upgrade again"),
         WRITTEN(
-                "others have written to the side that does not serve: %s; see that both sides have the same rows there"),
+                "other sessions have written to the inactive side: %s; make sure that both sides have the same rows in these tables"),
         OTHER_ROWS(
-                "the other side has other rows, or lacks some: %s; look what differs there, or begin the upgrade again"),
+                "rows differ or are missing on the inactive side: %s; investigate the differences, or start the upgrade again"),
         UNPROVEN(
-                "not known yet to be the same on both sides: %s; wait until they are compared (pgbaton major-upgrade status)"),
+                "not yet verified to be identical on both sides: %s; wait for the row comparison (pgbaton major-upgrade status)"),
         UNSEEN(
-                "pgbaton cannot compare these: %s; see yourself that both sides have the same there"),
-        OBSTACLE("these stand against it now: %s (major-upgrade.md#what-stands-against-it)"),
+                "pgbaton cannot compare these: %s; verify manually that they are identical on both sides"),
+        OBSTACLE("these pre-flight checks now fail: %s (major-upgrade.md#what-stands-against-it)"),
         KEPT_OUT(
-                "clients would be kept out, since the other side's pg_hba.conf has no line for: %s"),
-        TOO_SMALL("the other side would take fewer clients: %s");
+                "clients could not connect, because the inactive side's pg_hba.conf has no line for: %s"),
+        TOO_SMALL("the inactive side would accept fewer connections: %s");
 
         private final String text;
 
@@ -68,7 +68,7 @@ public record Difference(Kind kind, String name) {
                         .filter(text -> !text.isEmpty())
                         .collect(Collectors.joining("; "));
         return Optional.of(
-                "%s. Where one may stay: pgbaton major-upgrade %s --agree '%s'"
+                "%s. To accept a difference: pgbaton major-upgrade %s --agree '%s'"
                         .formatted(all, step, left.getFirst().name()));
     }
 

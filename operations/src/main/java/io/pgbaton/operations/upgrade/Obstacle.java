@@ -20,8 +20,8 @@ public enum Obstacle {
     FEW_SLOTS(
             Scope.CLUSTER,
             Weight.REFUSES,
-            "no room for the replication slots that it takes",
-            "raise it on each node, and in the new version's configuration, then: pgbaton restart",
+            "too few replication slots for the upgrade",
+            "raise the setting on each node and in the new version's configuration, then: pgbaton restart",
             """
             select format('max_replication_slots is %s, %s are needed', most, needed)
               from (select greatest((select count(*) from pg_stat_replication
@@ -38,8 +38,8 @@ public enum Obstacle {
     FEW_SENDERS(
             Scope.CLUSTER,
             Weight.REFUSES,
-            "no room for the replication connections that it takes",
-            "raise it on each node, and in the new version's configuration, then: pgbaton restart",
+            "too few WAL senders for the upgrade",
+            "raise the setting on each node and in the new version's configuration, then: pgbaton restart",
             """
             select format('max_wal_senders is %s, %s are needed', most, needed)
               from (select current_setting('max_wal_senders')::int as most,
@@ -55,8 +55,8 @@ public enum Obstacle {
     FEW_WORKERS(
             Scope.CLUSTER,
             Weight.REFUSES,
-            "too few workers to follow the other version with",
-            "raise it on each node, and in the new version's configuration, then: pgbaton restart",
+            "too few workers for logical replication from the other version",
+            "raise the setting on each node and in the new version's configuration, then: pgbaton restart",
             """
             select format('%s is %s, %s are needed', name, setting, needed)
               from pg_settings,
@@ -73,8 +73,8 @@ public enum Obstacle {
     LOGICAL_SLOT(
             Scope.CLUSTER,
             Weight.REFUSES,
-            "others read changes through logical slots",
-            "stop who reads there, and drop the slot: select pg_drop_replication_slot('NAME')",
+            "logical slots of other applications, which are not migrated",
+            "stop the slot's consumer, and drop the slot: select pg_drop_replication_slot('NAME')",
             """
             select slot_name || ' of database ' || database from pg_replication_slots
              where slot_type = 'logical' and not temporary
@@ -96,21 +96,21 @@ public enum Obstacle {
     ORIGIN(
             Scope.CLUSTER,
             Weight.REFUSES,
-            "others write here in the name of replication origins, which would not be passed on",
-            "stop who writes so (pglogical or pgcopydb, for example), then: select pg_replication_origin_drop('NAME')",
+            "replication origins of other applications, whose changes would not be replicated",
+            "stop the program that uses the origin (such as pglogical or pgcopydb), then: select pg_replication_origin_drop('NAME')",
             "select roname from pg_replication_origin where roname !~ '^pg_[0-9_]+$'"),
 
     TABLESPACE(
             Scope.CLUSTER,
             Weight.REFUSES,
             "tablespaces",
-            "move what is in there: alter table all in tablespace NAME set tablespace pg_default; then drop it",
+            "move its contents: alter table all in tablespace NAME set tablespace pg_default; then drop the tablespace",
             "select spcname from pg_tablespace where spcname not in ('pg_default', 'pg_global')"),
 
     CLOSED_DATABASE(
             Scope.CLUSTER,
             Weight.REFUSES,
-            "databases that nobody can connect to",
+            "databases that do not allow connections",
             "alter database NAME with allow_connections true, or drop it",
             """
             select datname from pg_database
@@ -125,7 +125,7 @@ public enum Obstacle {
             Scope.CLUSTER,
             Weight.TELLS,
             "max_slot_wal_keep_size",
-            "where the new cluster falls behind by more than that, it has to be built once more",
+            "if replication to the new servers lags by more than this, they must be rebuilt",
             """
             select current_setting(name) from pg_settings
              where name = 'max_slot_wal_keep_size' and setting <> '-1'\
@@ -134,15 +134,15 @@ public enum Obstacle {
     UNSEEN(
             Scope.DATABASE,
             Weight.REFUSES,
-            "cannot be looked at",
-            "let the control role in (pg_hba.conf, and the right to connect)",
+            "cannot be checked",
+            "allow the control role to connect (pg_hba.conf and the CONNECT privilege)",
             ""),
 
     UNSEEN_TEMPLATE(
             Scope.DATABASE,
             Weight.TELLS,
-            "a template that cannot be looked at",
-            "let the control role in (pg_hba.conf, and the right to connect), or agree to its contents with each move",
+            "a template database that cannot be checked",
+            "allow the control role to connect (pg_hba.conf and the CONNECT privilege), or accept its contents with --agree at each switch",
             ""),
 
     /**
@@ -152,7 +152,7 @@ public enum Obstacle {
     NO_FUNCTIONS(
             Scope.DATABASE,
             Weight.REFUSES,
-            "pgbaton may not publish or compare its tables yet",
+            "the functions that pgbaton needs to publish and compare tables are missing",
             "run on the primary's host: pgbaton major-upgrade grants | psql (as the superuser)",
             "select 'pgbaton_upgrade.publish' where to_regprocedure('pgbaton_upgrade.anew()') is null"),
 
@@ -163,8 +163,8 @@ public enum Obstacle {
     NO_KEY(
             Scope.DATABASE,
             Weight.REFUSES,
-            "tables without a key to find a changed row by",
-            "add a primary key that is not deferrable; or, where few rows change: alter table NAME replica identity full",
+            "tables without a primary key or replica identity",
+            "add a primary key that is not deferrable; or, if few rows change: alter table NAME replica identity full",
             """
             select name from tables t
              where kind = 'r' and kept = 'p' and identity <> 'f'
@@ -182,7 +182,7 @@ public enum Obstacle {
     NO_EQUALITY(
             Scope.DATABASE,
             Weight.REFUSES,
-            "replica identity full on columns that cannot be compared",
+            "replica identity full on columns without an equality operator",
             "add a primary key, then: alter table NAME replica identity default",
             """
             select name || '.' || quote_ident(a.attname)
@@ -209,7 +209,7 @@ public enum Obstacle {
     GENERATED_KEY(
             Scope.DATABASE,
             Weight.REFUSES,
-            "generated columns in what a changed row is found by",
+            "generated columns in the replica identity",
             "add a unique index on other columns that are not null, then: alter table NAME replica identity using index INDEX",
             """
             select name || '.' || quote_ident(a.attname)
@@ -225,14 +225,14 @@ public enum Obstacle {
     LARGE_OBJECT(
             Scope.DATABASE,
             Weight.REFUSES,
-            "large objects, whose changes would be missing",
-            "keep them in columns of type bytea; vacuumlo removes those that nobody refers to",
+            "large objects, whose changes would not be replicated",
+            "store the data in bytea columns; vacuumlo removes unreferenced large objects",
             "select count(*) || ' of them' from pg_largeobject_metadata having count(*) > 0"),
 
     SUBSCRIPTION(
             Scope.DATABASE,
             Weight.REFUSES,
-            "it gets rows by subscriptions, which would not be passed on",
+            "subscriptions, whose incoming rows would not be replicated",
             "drop subscription NAME; subscribe again afterwards",
             """
             select subname from pg_subscription
@@ -247,7 +247,7 @@ public enum Obstacle {
     FIRES_ALWAYS(
             Scope.DATABASE,
             Weight.REFUSES,
-            "triggers and rules that act on replicated rows as well, so twice",
+            "triggers and rules that would fire a second time on replicated rows",
             "until the upgrade is finished: alter table NAME enable trigger NAME (or: enable rule NAME)",
             """
             select quote_ident(g.tgname) || ' on ' || name from tables t join pg_trigger g on g.tgrelid = t.oid
@@ -264,8 +264,8 @@ public enum Obstacle {
     STORED_WORDS(
             Scope.DATABASE,
             Weight.TELLS,
-            "stored words of text search, which version 18 would find otherwise",
-            "write them anew after the switchover; their indexes are built anew before it",
+            "stored tsvector values, which version 18 would compute differently",
+            "recompute them after the switchover; their indexes are rebuilt before it",
             """
             select name || '.' || quote_ident(a.attname)
               from tables t
@@ -285,14 +285,14 @@ public enum Obstacle {
             Scope.DATABASE,
             Weight.TELLS,
             "materialized views",
-            "they are as old as the copy; afterwards: refresh materialized view NAME",
+            "they keep their contents from the time of the copy; after the switchover: refresh materialized view NAME",
             "select name from tables where kind = 'm'"),
 
     EXTENSION(
             Scope.DATABASE,
             Weight.TELLS,
             "extensions",
-            "each has to be installed for the new version on every host",
+            "each must be installed for the new version on every host",
             """
             select extname || ' ' || extversion from pg_extension
              where extname <> 'plpgsql' and extnamespace is distinct from to_regnamespace('pgbaton_dblink')\
@@ -301,8 +301,8 @@ public enum Obstacle {
     EXTENSION_DATA(
             Scope.DATABASE,
             Weight.TELLS,
-            "tables of extensions without a primary key",
-            "what is changed in them during the upgrade does not arrive, and stops the move",
+            "extension tables without a primary key",
+            "changes to them during the upgrade are not replicated, and block the switchover",
             """
             select c.oid::regclass::text
               from pg_depend d join pg_class c on c.oid = d.objid and c.relkind = 'r' and c.relpersistence = 'p'
@@ -314,8 +314,8 @@ public enum Obstacle {
     TRANSACTION_NUMBERS(
             Scope.DATABASE,
             Weight.TELLS,
-            "columns with transaction numbers (xid8)",
-            "these are lower again after a switchback: who reads on from the last one seen then misses rows",
+            "columns with transaction IDs (xid8)",
+            "transaction IDs are lower again after a switchback, so a consumer that resumes from the last ID it saw misses rows",
             """
             select name || '.' || quote_ident(a.attname)
               from tables t

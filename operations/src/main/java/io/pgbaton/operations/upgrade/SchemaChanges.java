@@ -129,7 +129,7 @@ record SchemaChanges(
             throw new NodeException(
                     NodeException.Kind.SQL,
                     null,
-                    "an earlier release has begun this upgrade; run on both primaries, as the superuser: pgbaton major-upgrade grants | psql");
+                    "an earlier release of pgbaton started this upgrade; run on both primaries, as the superuser: pgbaton major-upgrade grants | psql");
         }
         return Optional.ofNullable(
                 side.ask(ControlSession.DATABASE, "select pgbaton_upgrade.known()::text").single());

@@ -93,10 +93,10 @@ public final class SchemaRehearsal {
      *     are none
      */
     public List<String> run(String system) {
-        progress.accept("reads the schema of the server on this host");
+        progress.accept("reading the schema of the server on this host");
         if (!ask("select system_identifier from pg_control_system()").equals(system)) {
             throw new BackupTrouble(
-                    "the server that psql reaches here is not one of the cluster's; name its socket's folder and port: PGHOST=... PGPORT=...");
+                    "the server that psql connects to on this host does not belong to the cluster; specify the right socket directory and port: PGHOST=... PGPORT=...");
         }
         String superuser = ask(SUPERUSER);
         String needs = ask("select pgbaton_upgrade.needs()");
@@ -120,7 +120,7 @@ public final class SchemaRehearsal {
         words.addAll(ask(LOCALE).lines().toList());
         require(words);
         new LonelyServer(old).configure(MEGABYTES, needs);
-        progress.accept("has it published there");
+        progress.accept("publishing the schema on a temporary server of the current version");
         try (CopyServer server = CopyServer.start(old, from, false)) {
             server.awaitOpen(superuser, "select 1");
             execute(server, superuser, schema);
@@ -128,7 +128,7 @@ public final class SchemaRehearsal {
             publish(server, superuser, SideDatabases.FORTH);
             UpgradedCopy.unmark(server, superuser);
         }
-        progress.accept("upgrades it to PostgreSQL " + to);
+        progress.accept("upgrading the temporary server to PostgreSQL " + to);
         Path made = old.resolveSibling("new");
         try {
             new UpgradedCopy(old, made, to).upgrade(new UpgradedCopy.Replayed(superuser, needs));
@@ -139,7 +139,7 @@ public final class SchemaRehearsal {
             throw LonelyServer.unwritten(made, e);
         }
         new LonelyServer(made).configure(MEGABYTES, needs);
-        progress.accept("has it published there, for the way back");
+        progress.accept("publishing the schema on the new version, as needed for a switchback");
         ServerPrograms next = ServerPrograms.ofVersion(Integer.toString(to));
         try (CopyServer server = CopyServer.start(made, next, false)) {
             server.awaitOpen(superuser, "select 1");

@@ -207,7 +207,9 @@ public final class SideDatabases implements AutoCloseable {
             ask(database, "select pg_terminate_backend(active_pid)" + is + " and active");
             if (System.nanoTime() - until > 0) {
                 throw new NodeException(
-                        NodeException.Kind.SQL, null, "slot " + slot + " is in use, and stays");
+                        NodeException.Kind.SQL,
+                        null,
+                        "replication slot " + slot + " is still in use and could not be dropped");
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
@@ -246,7 +248,7 @@ public final class SideDatabases implements AutoCloseable {
                     NodeException.Kind.SQL,
                     null,
                     String.join(", ", lacks)
-                            + "; raise that in postgresql.conf of the new version's servers, and restart them");
+                            + "; raise these settings in postgresql.conf on the new version's servers, and restart them");
         }
     }
 
@@ -525,7 +527,9 @@ public final class SideDatabases implements AutoCloseable {
         Session session = sessions.get(database);
         if (session == null) {
             throw new NodeException(
-                    NodeException.Kind.SQL, null, "database " + database + " is on one side only");
+                    NodeException.Kind.SQL,
+                    null,
+                    "database " + database + " exists on only one side");
         }
         return session;
     }

@@ -107,7 +107,7 @@ public record SideLook(
             against.add("the schemas cannot be compared: " + e.getMessage());
         }
         if (against.isEmpty() && behind != null && behind > NEAR) {
-            against.add("it has to catch up first");
+            against.add("the inactive side has to catch up first");
         }
         return new SideLook(behind, following, against, compared);
     }
@@ -131,11 +131,11 @@ public record SideLook(
             throws NodeException {
         if (slots.lost()) {
             return List.of(
-                    "its replication slot was invalidated (%s), so it cannot catch up any more"
+                    "the inactive side's replication slot was invalidated (%s), so it can no longer catch up"
                             .formatted(slots.lossCause()));
         }
         if (slots.behind() == null) {
-            return List.of("no changes are kept for it");
+            return List.of("no replication slot retains changes for the inactive side");
         }
         String complaints = slots.complaints(follower, order.first());
         if (!complaints.isEmpty()) {
@@ -144,9 +144,9 @@ public record SideLook(
         return slots.unread().isEmpty()
                 ? List.of()
                 : List.of(
-                        "nobody reads the changes of database "
+                        "the changes of database "
                                 + String.join(", ", slots.unread())
-                                + " just now");
+                                + " are not being replicated at the moment");
     }
 
     private static void missing(
@@ -155,10 +155,10 @@ public record SideLook(
                 .filter(ClusterSpec.Node::promotable)
                 .map(ClusterSpec.Node::name)
                 .filter(node -> !node.equals(primary) && !following.contains(node))
-                .forEach(node -> against.add(node + " does not follow " + primary));
+                .forEach(node -> against.add(node + " does not stream from " + primary));
     }
 
     private static String unanswered(String node, NodeException why) {
-        return node + " cannot be asked: " + why.getMessage();
+        return node + " cannot be queried: " + why.getMessage();
     }
 }

@@ -43,7 +43,7 @@ final class UpgradeComplaint {
 
     private static String shown(Program.Ended ended, String found) {
         String words = found.isEmpty() ? last(ended.output()) : found;
-        return "pg_upgrade ended with status "
+        return "pg_upgrade exited with status "
                 + ended.status()
                 + (words.isEmpty()
                         ? ""

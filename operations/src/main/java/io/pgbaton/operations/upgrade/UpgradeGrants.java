@@ -58,7 +58,7 @@ public final class UpgradeGrants {
         String script = "/io/pgbaton/operations/upgrade/" + part + ".sql";
         try (InputStream in = UpgradeGrants.class.getResourceAsStream(script)) {
             if (in == null) {
-                throw new IllegalStateException("no resource " + script);
+                throw new IllegalStateException("missing resource " + script);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

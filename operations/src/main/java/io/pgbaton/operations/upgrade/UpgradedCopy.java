@@ -180,7 +180,8 @@ public record UpgradedCopy(Path copy, Path made, int to) {
                 require(Program.run(List.of(next.path("pg_controldata"), "--pgdata=" + made)));
         Matcher epoch = EPOCH.matcher(control);
         if (!epoch.find()) {
-            throw new BackupTrouble("pg_controldata tells no transaction number: " + control);
+            throw new BackupTrouble(
+                    "cannot find NextXID in the output of pg_controldata: " + control);
         }
         require(
                 Program.run(
@@ -209,7 +210,7 @@ public record UpgradedCopy(Path copy, Path made, int to) {
                 .orElseThrow(
                         () ->
                                 new BackupTrouble(
-                                        "the copy does not answer in database "
+                                        "a query on the copy failed in database "
                                                 + Sql.literal(database)
                                                 + ": "
                                                 + server.lastWords()));

@@ -48,7 +48,7 @@ create or replace function pgbaton_upgrade.following()
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
     select datname, w.since is not null and not (c.words is null and f.fails),
-           coalesce(c.words, case when f.fails then 'its worker fails again and again; why is in the server''s log, which pgbaton cannot read' end),
+           coalesce(c.words, case when f.fails then 'its apply worker keeps failing; the reason is in the server log, which pgbaton cannot read' end),
            c.until
       from pg_subscription s join pg_database d on d.oid = subdbid
       join pg_stat_subscription_stats e on e.subid = s.oid, pgbaton_upgrade.complaint(s.oid) c,
@@ -106,7 +106,7 @@ declare
   policed regclass;
 begin
   if not pgbaton_upgrade.follows() then
-    raise 'this side serves';
+    raise 'this side is active, so it cannot be set up as the inactive side';
   end if;
   if current_setting('server_version_num')::int >= 170000
      and not exists (select from pg_event_trigger where evtname = 'pgbaton_upgrade') then
@@ -140,7 +140,7 @@ begin
   for name in select t.name from pgbaton_upgrade.touched(array(
       select data from pg_logical_slot_peek_binary_changes(slot, null, 100000, 'proto_version', '1', 'publication_names',
                                                            publication, 'origin', 'none'))) t loop
-    raise 'somebody writes to table % of the side that does not serve yet', name;
+    raise 'another session is writing to table % on the inactive side', name;
   end loop;
 end $$;
 

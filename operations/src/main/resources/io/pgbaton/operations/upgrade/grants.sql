@@ -36,7 +36,7 @@ declare
   tables text;
 begin
   if name !~ '^pgbaton_(upgrade|back)$' then
-    raise 'pgbaton publishes nothing under the name %', name;
+    raise '% is not a publication name that pgbaton uses', name;
   end if;
   delete from pgbaton_upgrade.needed;
   insert into pgbaton_upgrade.needed select pgbaton_upgrade.needs();
@@ -60,7 +60,7 @@ create or replace function pgbaton_upgrade.subscribe(name text, connection text,
   as $$
 begin
   if name !~ '^pgbaton_(upgrade|back)$' then
-    raise 'pgbaton subscribes to nothing under the name %', name;
+    raise '% is not a subscription name that pgbaton uses', name;
   end if;
   perform pgbaton_upgrade.unsubscribe(name);
   execute format('create subscription %1$I connection %2$L publication %1$I with (slot_name = %3$L, create_slot = false,'
@@ -117,7 +117,7 @@ create or replace function pgbaton_upgrade.set_sequences(names text[], positions
   as $$
 begin
   if not pgbaton_upgrade.follows() then
-    raise 'this side serves, and its sequences are its own';
+    raise 'this side is active, so its sequences must not be overwritten';
   end if;
   return (select count(setval(to_regclass(name), position, was_used))
             from unnest(names, positions, used) s (name, position, was_used)

@@ -45,7 +45,7 @@ class AdoptionPlannerTest {
                                                 + " pgbaton_1_pg3; primary_conninfo to pg1 as pg3 (the"
                                                 + " receiver reconnects, no restart)",
                                         "pg1: synchronous_standby_names = ANY 1 (\"pg2\", \"pg3\")",
-                                        "pg1: marker of epoch 1, flushed by every standby",
+                                        "pg1: write the marker of epoch 1 and wait until every standby has flushed it",
                                         "etcd: topology {epoch 1, primary pg1}")));
     }
 

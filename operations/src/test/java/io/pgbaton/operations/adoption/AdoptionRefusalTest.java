@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests clusters that cannot be adopted, and the reason given for each node. */
 class AdoptionRefusalTest {
 
-    private static final String GENERAL = "the cluster cannot be taken over as it is";
-    private static final String WRITABLE = "there must be exactly one node that takes writes";
+    private static final String GENERAL = "the cluster cannot be adopted in its current state";
+    private static final String WRITABLE = "exactly one node must accept writes";
 
     private final SurveyOfThree survey = new SurveyOfThree();
 
@@ -31,7 +31,8 @@ class AdoptionRefusalTest {
         assertThat(plan)
                 .isEqualTo(
                         new AdoptionPlan.Refused(
-                                "no standby may be promoted", Map.of("pg1", "stands alone")));
+                                "the cluster has no promotable standby",
+                                Map.of("pg1", "has no promotable standby")));
     }
 
     @Test
@@ -48,8 +49,8 @@ class AdoptionRefusalTest {
                         new AdoptionPlan.Refused(
                                 WRITABLE,
                                 Map.of(
-                                        "pg1", "takes writes, and is not the only one",
-                                        "pg2", "takes writes, and is not the only one")));
+                                        "pg1", "is one of several nodes that accept writes",
+                                        "pg2", "is one of several nodes that accept writes")));
     }
 
     @Test
@@ -66,9 +67,9 @@ class AdoptionRefusalTest {
                         new AdoptionPlan.Refused(
                                 WRITABLE,
                                 Map.of(
-                                        "pg1", "is a standby; no node takes writes",
-                                        "pg2", "is a standby; no node takes writes",
-                                        "pg3", "is a standby; no node takes writes")));
+                                        "pg1", "is a standby; no node accepts writes",
+                                        "pg2", "is a standby; no node accepts writes",
+                                        "pg3", "is a standby; no node accepts writes")));
     }
 
     @Test
@@ -108,7 +109,7 @@ class AdoptionRefusalTest {
 
         // Then
         assertThat(plan)
-                .isEqualTo(new AdoptionPlan.Refused(GENERAL, Map.of("pg3", "was not read")));
+                .isEqualTo(new AdoptionPlan.Refused(GENERAL, Map.of("pg3", "was not queried")));
     }
 
     @Test
@@ -159,7 +160,7 @@ class AdoptionRefusalTest {
         AdoptionPlan plan = survey.plan(1);
 
         // Then
-        assertRefused(plan, "pg2", "is another database system than pg1");
+        assertRefused(plan, "pg2", "has a different system identifier than pg1");
     }
 
     @ParameterizedTest
@@ -172,7 +173,7 @@ class AdoptionRefusalTest {
         AdoptionPlan plan = survey.plan(1);
 
         // Then
-        assertRefused(plan, node, "runs PostgreSQL 16.14; 17.5 or later is needed");
+        assertRefused(plan, node, "runs PostgreSQL 16.14; 17.5 or later is required");
     }
 
     @Test
@@ -203,7 +204,7 @@ class AdoptionRefusalTest {
 
         // Then
         assertRefused(
-                plan, "pg1", "schema pgbaton is missing; run the grants (docs/privileges.md)");
+                plan, "pg1", "schema pgbaton is missing; run grants.sql (docs/privileges.md)");
     }
 
     @Test

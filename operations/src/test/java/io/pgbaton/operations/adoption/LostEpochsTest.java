@@ -94,8 +94,8 @@ class LostEpochsTest {
 
         // When, Then
         assertThat(against(plan(Epoch.FIRST)))
-                .containsEntry("pg1", "takes writes, and is not the only one")
-                .containsEntry("pg2", "takes writes, and is not the only one");
+                .containsEntry("pg1", "is one of several nodes that accept writes")
+                .containsEntry("pg2", "is one of several nodes that accept writes");
     }
 
     /** The primary of epoch 2 may have acknowledged commits that the old primary lacks. */
@@ -110,7 +110,8 @@ class LostEpochsTest {
         // When, Then
         assertThat(against(plan(Epoch.FIRST)))
                 .containsEntry(
-                        "pg2", "timed out; bring it back, or take it out of the cluster file")
+                        "pg2",
+                        "timed out; bring the node back online, or remove it from the cluster file")
                 .containsKey("pg1");
     }
 

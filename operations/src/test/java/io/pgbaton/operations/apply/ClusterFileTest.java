@@ -81,11 +81,9 @@ class ClusterFileTest {
         assertThat(checked)
                 .isEqualTo(
                         new Refused(
-                                "cluster orders is left as it is, because of the nodes that the file has no"
-                                        + " more:",
+                                "cluster orders is left as it is, because the file removes nodes that are still needed:",
                                 List.of(
-                                        "pg1 takes the writes in epoch 1; it can be removed once another node"
-                                                + " does")));
+                                        "pg1 is the primary in epoch 1; it can be removed only after a switchover or failover")));
     }
 
     @Test

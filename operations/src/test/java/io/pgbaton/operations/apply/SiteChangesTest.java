@@ -52,8 +52,8 @@ class SiteChangesTest {
         adopted(ONE, 1003, "pg2", "pg3");
 
         // When, Then
-        assertThat(told(check(TWO, "a"))).contains("exchange sites.first and sites.second");
-        assertThat(told(check(TWO, "b"))).contains("say --site a");
+        assertThat(told(check(TWO, "a"))).contains("swap sites.first and sites.second");
+        assertThat(told(check(TWO, "b"))).contains("use --site a");
         assertThat(check(TWO.replace("first: a, second: b", "first: b, second: a"), "a"))
                 .isInstanceOf(Admitted.class);
     }
@@ -64,7 +64,7 @@ class SiteChangesTest {
         adopted(ClusterFiles.text(5, "pg%d", "10.0.0.%d", ""), 2, "pg2", "pg4");
 
         // When, Then
-        assertThat(told(check(TWO, "a"))).contains("pg4 votes here");
+        assertThat(told(check(TWO, "a"))).contains("pg4 is a voter at this site");
     }
 
     @Test
@@ -73,13 +73,13 @@ class SiteChangesTest {
         adopted(SiteText.at(TWO, "b"), 2, "pg2", "pg3");
 
         // When, Then
-        assertThat(told(check(TWO, "a"))).contains("this etcd is that of site b");
+        assertThat(told(check(TWO, "a"))).contains("this etcd belongs to site b");
         assertThat(told(check(TWO.replace("first: a, second: b", "first: b, second: a"), "b")))
-                .contains("keep them");
+                .contains("they cannot be changed");
         assertThat(told(check(TWO.replace("3, site: a", "3, site: b"), "b")))
-                .contains("pg3 is to be at the other site");
+                .contains("pg3 cannot be moved to the other site");
         assertThat(told(ClusterFile.read(ONE, "a test").check(store, null)))
-                .contains("this site follows");
+                .contains("this is the standby site");
     }
 
     private void adopted(String yaml, long number, String... voters) {

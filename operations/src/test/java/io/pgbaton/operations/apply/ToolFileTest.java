@@ -81,7 +81,8 @@ class ToolFileTest {
         // Then
         assertThat(checked).isInstanceOf(Refused.class);
         assertThat(((Refused) checked).objections())
-                .containsExactly("spec.backup.schedule: 0 5 * * * in the file, 0 4 * * * in force");
+                .containsExactly(
+                        "spec.backup.schedule: 0 5 * * * in the file, but currently 0 4 * * *");
     }
 
     @Test
@@ -126,7 +127,8 @@ class ToolFileTest {
 
         // Then
         assertThat(((Refused) checked).objections())
-                .containsExactly("spec.backup.schedule: 0 2 * * * in the file, 0 4 * * * in force");
+                .containsExactly(
+                        "spec.backup.schedule: 0 2 * * * in the file, but currently 0 4 * * *");
     }
 
     private String inForce() {

@@ -82,14 +82,14 @@ class AssessmentTest {
         // Then
         assertThat(report.loss()).isEqualTo(CheckReport.Answer.YES);
         assertThat(report.summary())
-                .contains("just after a start of 10.0.0.1 (a bug of PostgreSQL 16.8)");
+                .contains("just after a start of 10.0.0.1 (a bug in PostgreSQL 16.8)");
     }
 
     @Test
     void shouldSayWhichOfAQuorumHasToBePromoted() {
         assertThat(new Scene(3).synchronous("ANY 1 (db2, db3)", 2, 3).report().summary())
                 .endsWith(
-                        "No confirmed commit would be lost, if the one of db2 and db3 with the most data is promoted.");
+                        "No confirmed commit would be lost, if whichever of db2 and db3 has the most WAL is promoted.");
     }
 
     @Test
@@ -199,7 +199,7 @@ class AssessmentTest {
         // Then
         assertThat(report.successors()).containsExactly("db2");
         assertThat(report.findings())
-                .anyMatch(finding -> finding.text().startsWith("is no copy of this cluster"));
+                .anyMatch(finding -> finding.text().startsWith("belongs to another cluster"));
     }
 
     @ParameterizedTest
@@ -269,7 +269,6 @@ class AssessmentTest {
         // Then
         assertThat(report.successors()).containsExactly("db2");
         assertThat(report.findings())
-                .anyMatch(
-                        finding -> finding.text().contains("the old primary could not come back"));
+                .anyMatch(finding -> finding.text().contains("the old primary could not rejoin"));
     }
 }

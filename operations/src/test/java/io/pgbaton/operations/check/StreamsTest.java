@@ -61,7 +61,7 @@ class StreamsTest {
     @Test
     void shouldRequireTheMostAdvancedOfStandbysThatCannotBeDistinguished() {
         assertThat(alike(2, 2).report().summary())
-                .endsWith("if the one of 10.0.0.2 and 10.0.0.3 with the most data is promoted.");
+                .endsWith("if whichever of 10.0.0.2 and 10.0.0.3 has the most WAL is promoted.");
     }
 
     @Test

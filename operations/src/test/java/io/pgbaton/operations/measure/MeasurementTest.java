@@ -81,7 +81,7 @@ class MeasurementTest {
         "72, 1, 0/500, its system identifier is 72",
         "71, 2, 0/500, it writes on timeline 2",
         "71, 1, 0/400, so it is a copy",
-        "71, 1, 0/600, no health-monitor sees pg1 get there"
+        "71, 1, 0/600, no health-monitor sees pg1 reach that position"
     })
     void shouldOrderNothingThroughADoorToAnotherServer(
             String system, int timeline, String lsn, String why) {
@@ -104,7 +104,7 @@ class MeasurementTest {
         MeasuredSwitchover measured = run(measurement(SHORT));
 
         // Then
-        assertOrderedNothing(measured, "nothing proves where the door leads");
+        assertOrderedNothing(measured, "the endpoint's routing cannot be verified");
     }
 
     @Test
@@ -140,7 +140,7 @@ class MeasurementTest {
 
         // Then
         assertThat(measured.problems())
-                .containsExactly("the switchover is refused: it objects (hold: by ann)");
+                .containsExactly("the switchover was refused: it objects (hold: by ann)");
         assertThat(measured.clients()).isNull();
         assertThat(tableThere).isFalse();
     }
@@ -156,7 +156,7 @@ class MeasurementTest {
         // Then
         assertThat(measured.passed()).isFalse();
         assertThat(Objects.requireNonNull(measured.clients()).lost()).isNull();
-        assertThat(measured.problems()).anyMatch(line -> line.contains("does not lead to pg2"));
+        assertThat(measured.problems()).anyMatch(line -> line.contains("does not route to pg2"));
     }
 
     @Test
@@ -170,9 +170,9 @@ class MeasurementTest {
         // Then
         assertThat(measured.tableLeft()).startsWith("public.pgbaton_measure_");
         assertThat(measured.problems())
-                .startsWith("whether writes are lost is not known")
+                .startsWith("could not verify whether any writes were lost")
                 .endsWith(
-                        "the table is left; run on the primary: drop table if exists "
+                        "could not drop the test table; run on the primary: drop table if exists "
                                 + measured.tableLeft());
     }
 
@@ -180,7 +180,7 @@ class MeasurementTest {
         assertThat(measured.passed()).isFalse();
         assertThat(String.join("|", measured.problems()))
                 .contains(why)
-                .endsWith("; nothing was ordered");
+                .endsWith("; no switchover was requested");
         assertThat(store.get(KEY)).isEmpty();
         assertThat(tableThere).isFalse();
     }

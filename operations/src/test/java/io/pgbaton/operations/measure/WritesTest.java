@@ -43,7 +43,7 @@ class WritesTest {
                         new ClientFigures(1, 6, 2, 300L, null, 10, 40, 0, 0, 0, 0, 0, List.of()));
         assertThat(new Limits(300L, 0).notKept(seen)).isEmpty();
         assertThat(new Limits(299L, 0).notKept(seen))
-                .containsExactly("the gap was 300 ms, the limit is 299 ms");
+                .containsExactly("the longest gap between commits was 300 ms, the limit is 299 ms");
     }
 
     @Test
@@ -66,7 +66,7 @@ class WritesTest {
                         .figures(AT, 2, Set.of("1:1", "1:2", "1:3", "2:4", "1:5", "1:6"));
 
         // Then
-        assertThat(USUAL.notKept(seen)).containsExactly("1 acknowledged write is lost");
+        assertThat(USUAL.notKept(seen)).containsExactly("1 acknowledged write was lost");
     }
 
     @Test
@@ -77,7 +77,8 @@ class WritesTest {
         // Then
         assertThat(seen.lost()).isNull();
         assertThat(seen.onNewPrimary()).isNull();
-        assertThat(USUAL.notKept(seen)).containsExactly("whether writes are lost is not known");
+        assertThat(USUAL.notKept(seen))
+                .containsExactly("could not verify whether any writes were lost");
     }
 
     @Test
@@ -124,7 +125,8 @@ class WritesTest {
         // Then
         assertThat(seen.gapMillis()).isNull();
         assertThat(new Limits(null, 100).notKept(seen))
-                .containsExactly("not all writers could commit again: the gap is at least 980 ms");
+                .containsExactly(
+                        "not all writers could commit again: the gap between commits is at least 980 ms");
     }
 
     @Test

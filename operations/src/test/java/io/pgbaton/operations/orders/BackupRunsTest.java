@@ -70,8 +70,8 @@ class BackupRunsTest {
                                         millis -> now = now.plus(Duration.ofSeconds(15))))
                 .isInstanceOf(OrderTrouble.class)
                 .hasMessage(
-                        "the backup of orders did not begin within 20 s: no backup-scheduler looks"
-                                + " after it, start one; it is taken back");
+                        "the backup of orders did not start within 20 s: no backup-scheduler"
+                                + " is running for this cluster, so start one; the request was canceled");
         assertThat(store.get(KEY).orElseThrow().value().state()).isEqualTo(State.CANCELLED);
     }
 
@@ -93,7 +93,7 @@ class BackupRunsTest {
         // Then
         assertThatThrownBy(() -> runs.ask("ann", true))
                 .isInstanceOf(BackupTrouble.class)
-                .hasMessageContaining("leave out --incremental");
+                .hasMessageContaining("omit --incremental");
     }
 
     /** A scheduler of an earlier version wrote the record without the field {@code incremental}. */

@@ -53,8 +53,8 @@ class UpgradeOrdersTest {
             delimiter = '|',
             value = {
                 "name: orders | name: bills | declares bills",
-                "pg2-18 | pg2 | pg2 (db2:5433) serves already",
-                "5433 | 5432 | pg1-18 (db1:5432) serves already"
+                "pg2-18 | pg2 | pg2 (db2:5433) is already in use",
+                "5433 | 5432 | pg1-18 (db1:5432) is already in use"
             })
     void shouldLeaveTheServersAloneThatServe(String right, String wrong, String told) {
         // Given
@@ -121,7 +121,7 @@ class UpgradeOrdersTest {
 
         // When, Then
         assertThatThrownBy(() -> upgrades.exchange("bob", true, List.of()))
-                .hasMessage("orders is served by PostgreSQL 17 already");
+                .hasMessage("orders is already running on PostgreSQL 17");
         assertThatThrownBy(() -> upgrades.remove(true)).hasMessageContaining("cancel");
         assertThat(upgrades.exchange("bob", false, List.of()))
                 .extracting(MajorUpgrade::author, MajorUpgrade::state)
@@ -147,6 +147,6 @@ class UpgradeOrdersTest {
     @Test
     void shouldSayThatNoneIsUnderWay() {
         assertThatThrownBy(() -> upgrades.remove(false))
-                .hasMessageContaining("begin one: pgbaton major-upgrade start");
+                .hasMessageContaining("start one with: pgbaton major-upgrade start");
     }
 }

@@ -29,11 +29,11 @@ class LoginFitnessTest {
         // Then
         assertThat(found)
                 .containsExactly(
-                        Defect.unfit("pg1", "role r lets no new connection in: alter role r login"),
+                        Defect.unfit(
+                                "pg1", "role r does not allow new connections: alter role r login"),
                         Defect.unfit(
                                 "pg1",
-                                "database postgres lets no new connection in: alter database"
-                                        + " postgres with allow_connections true"));
+                                "database postgres does not allow new connections: alter database postgres with allow_connections true"));
     }
 
     @Test
@@ -60,7 +60,7 @@ class LoginFitnessTest {
                 .singleElement()
                 .extracting(Defect::text)
                 .asString()
-                .contains("ends on 2026-12-15", "alter role m valid until 'infinity'");
+                .contains("expires on 2026-12-15", "alter role m valid until 'infinity'");
     }
 
     @Test

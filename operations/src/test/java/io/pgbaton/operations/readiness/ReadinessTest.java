@@ -108,8 +108,8 @@ class ReadinessTest {
         assertThat(readiness.against("pg1")).isEmpty();
         assertThat(readiness.against("pg2"))
                 .contains(
-                        "has no line for replication by r from pg3 (10.0.0.3) in its"
-                                + " pg_hba.conf: once it is the primary, that one cannot follow; add the line, and reload");
+                        "has no line for replication by r from pg3 (10.0.0.3) in its pg_hba.conf: once it is"
+                                + " the primary, a standby there could not stream from it; add the line, and reload");
     }
 
     /** Only the server itself knows which networks {@code samenet} matches. */
@@ -125,7 +125,8 @@ class ReadinessTest {
         assertThat(readiness.defects()).isEmpty();
         assertThat(readiness.unknown()).containsOnlyKeys("pg2");
         assertThat(readiness.unknown().get("pg2"))
-                .startsWith("whether it lets r follow from pg1 (10.0.0.1), pg3 (10.0.0.3)");
+                .startsWith(
+                        "whether it accepts replication connections by r from pg1 (10.0.0.1), pg3 (10.0.0.3)");
     }
 
     @Test
@@ -137,9 +138,8 @@ class ReadinessTest {
         assertThat(readiness().isCritical()).isFalse();
         assertThat(readiness().told())
                 .containsExactly(
-                        "pg2: has no line for database postgres by r from pg1 (10.0.0.1), pg3"
-                                + " (10.0.0.3) in its pg_hba.conf: once it is the primary, an old one"
-                                + " cannot come back");
+                        "pg2: has no line for database postgres by r from pg1 (10.0.0.1), pg3 (10.0.0.3) in its"
+                                + " pg_hba.conf: once it is the primary, an old primary could not rejoin with pg_rewind");
     }
 
     @Test
@@ -172,7 +172,8 @@ class ReadinessTest {
         assertThat(readiness.told())
                 .containsExactly(
                         "pg1, pg2: " + run + "grant this to c",
-                        "pg1: a failover can lose commits of role app (synchronous_commit): set it to on there, or accept the loss",
+                        "pg1: a failover can lose commits of role app (synchronous_commit):"
+                                + " set it to on for them, or accept the risk of data loss",
                         "pg3: " + run + "grant that to c");
         assertThat(readiness.stuck()).containsOnlyKeys("pg1", "pg2");
     }
@@ -190,10 +191,8 @@ class ReadinessTest {
         assertThat(readiness.isCritical()).isFalse();
         assertThat(readiness.told())
                 .containsExactly(
-                        "pg1: wal_sender_timeout is 1m: a primary that has gone silent is noticed"
-                                + " late; 3s is advised",
-                        "pg3: recovery_min_apply_delay is 1h, and a failover waits for its replay:"
-                                + " write promotable: false");
+                        "pg1: wal_sender_timeout is 1m: an unresponsive primary is detected late; 3s is recommended",
+                        "pg3: recovery_min_apply_delay is 1h, and a failover waits for its replay: set promotable: false");
     }
 
     @Test
@@ -206,7 +205,7 @@ class ReadinessTest {
         // Then
         assertThat(readiness().isCritical()).isFalse();
         assertThat(readiness().told())
-                .containsExactly("pg2: shows a certificate that expires on 2026-12-15; renew it");
+                .containsExactly("pg2: has a TLS certificate that expires on 2026-12-15; renew it");
     }
 
     @ParameterizedTest
@@ -225,7 +224,8 @@ class ReadinessTest {
                         .keeping(new KeptWal(0, List.of(), null)));
 
         // Then
-        assertThat(withoutDelay).anyMatch(text -> text.contains("for pg3, which is away"));
+        assertThat(withoutDelay)
+                .anyMatch(text -> text.contains("for pg3, which has been disconnected"));
         assertThat(readiness().told()).noneMatch(text -> text.contains("of WAL"));
     }
 

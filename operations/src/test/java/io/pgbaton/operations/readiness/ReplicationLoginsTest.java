@@ -42,7 +42,7 @@ class ReplicationLoginsTest {
         assertThat(found.against("pg2"))
                 .get()
                 .asString()
-                .startsWith("pg3 cannot log in there as the replication role r (")
+                .startsWith("pg3 cannot log in to this node as the replication role r (")
                 .contains(remedy)
                 .doesNotContain("connection to server");
         assertThat(found.against("pg3")).isEmpty();

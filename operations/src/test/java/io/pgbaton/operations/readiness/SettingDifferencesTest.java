@@ -109,7 +109,7 @@ class SettingDifferencesTest {
 
         // Then
         assertThat(nodes.text())
-                .contains("app.key has another value", "app.tenant is set only on the primary")
+                .contains("app.key has a different value", "app.tenant is set only on the primary")
                 .doesNotContain("secret", "pgbaton.promised");
     }
 

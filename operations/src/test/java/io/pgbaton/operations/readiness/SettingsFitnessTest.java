@@ -65,8 +65,7 @@ class SettingsFitnessTest {
                 .asString()
                 .contains("would not follow the next primary")
                 .endsWith(
-                        "alter system set recovery_target_timeline = 'latest', then restart its"
-                                + " PostgreSQL");
+                        "alter system set recovery_target_timeline = 'latest', then restart PostgreSQL on that node");
     }
 
     @Test
@@ -115,10 +114,8 @@ class SettingsFitnessTest {
                 .isEqualTo(
                         Defect.unfit(
                                 "pg2",
-                                "does not replay any more: max_connections is 100, and pg1 has 200:"
-                                        + " it cannot follow that one; there, as a superuser: alter"
-                                        + " system set max_connections = '200', then restart its"
-                                        + " PostgreSQL"));
+                                "has stopped replaying WAL: max_connections is 100, but pg1 has 200: it could not be a standby of that node; on"
+                                        + " that node, as a superuser: alter system set max_connections = '200', then restart PostgreSQL on that node"));
     }
 
     @ParameterizedTest
@@ -170,7 +167,8 @@ class SettingsFitnessTest {
                 .satisfies(
                         defect -> {
                             assertThat(defect.weight()).isEqualTo(Defect.Weight.STUCK);
-                            assertThat(defect.text()).startsWith(name + " is fixed");
+                            assertThat(defect.text())
+                                    .startsWith(name + " is set on the server's command line");
                         });
     }
 
@@ -195,14 +193,13 @@ class SettingsFitnessTest {
                 .containsExactly(
                         Defect.weak(
                                 "pg1",
-                                "would not start again: a.conf line 3: work_mem: setting could not"
-                                        + " be applied; correct that, and reload"));
+                                "would fail to restart: a.conf line 3: work_mem: setting could not be applied; fix the error, and reload"));
         assertThat(found(2))
                 .containsExactly(
                         Defect.stuck(
                                 "pg2",
-                                "takes nothing from its configuration files any more, and would not"
-                                        + " start: a.conf line 4: syntax error; correct that, and reload"));
+                                "can no longer reload its configuration files, and would fail to"
+                                        + " start: a.conf line 4: syntax error; fix the error, and reload"));
     }
 
     @Test
@@ -220,7 +217,7 @@ class SettingsFitnessTest {
                 .hasSize(2)
                 .last()
                 .isEqualTo(
-                        "shared_buffers: changed, and not in force before a restart; correct its limits before it is restarted");
+                        "shared_buffers: changed, but pending a restart; raise its limits to the primary's before restarting it");
     }
 
     @Test
@@ -254,9 +251,9 @@ class SettingsFitnessTest {
                         .flawed(true, "a.conf line 3: wrong"));
 
         // Then
-        assertThat(found(2).getLast().text()).endsWith("restart its PostgreSQL");
+        assertThat(found(2).getLast().text()).endsWith("restart PostgreSQL on that node");
         assertThat(found(3).getLast().text())
-                .endsWith("correct the errors in its configuration files before it is restarted");
+                .endsWith("fix the errors in its configuration files before restarting it");
     }
 
     private void put(int number, Fit fit) {

@@ -80,7 +80,9 @@ class SoftwareDifferencesTest {
         // Then
         assertThat(nodes.verdict()).isEqualTo("weak");
         assertThat(nodes.text())
-                .contains("extension:postgis", "whether database orders uses that is unknown");
+                .contains(
+                        "extension:postgis",
+                        "database orders could not be read to check whether it is used");
     }
 
     @Test

@@ -21,10 +21,9 @@ class WalFitnessTest {
     void shouldTellHowMuchIsKeptForAStandbyThatIsAwayAndSinceWhen() {
         assertThat(told(slot("pgbaton_7_pg3", false, 1470, "extended")))
                 .containsExactly(
-                        "keeps 1470 MB of WAL for pg3, which is away since "
+                        "retains 1470 MB of WAL for pg3, which has been disconnected since "
                                 + TIME
-                                + ", until the disk is full (max_slot_wal_keep_size is not set):"
-                                + " start it, or take it out of the cluster file");
+                                + "; this can grow until the disk is full (max_slot_wal_keep_size is not set): start it, or remove it from the cluster file");
     }
 
     @Test
@@ -35,10 +34,9 @@ class WalFitnessTest {
         // Then
         assertThat(told(slot("cdc", false, 300, "reserved")))
                 .containsExactly(
-                        "keeps 300 MB of WAL for the replication slot cdc, which nobody uses since "
+                        "retains 300 MB of WAL for the replication slot cdc, which has been inactive since "
                                 + TIME
-                                + ", up to 4096 MB (max_slot_wal_keep_size): if nobody will, select"
-                                + " pg_drop_replication_slot('cdc')");
+                                + "; this can grow to 4096 MB (max_slot_wal_keep_size): if it is no longer needed, select pg_drop_replication_slot('cdc')");
     }
 
     @Test
@@ -99,14 +97,14 @@ class WalFitnessTest {
         assertThat(told(new KeptWal(2049L << 20, List.of(), null)))
                 .singleElement()
                 .asString()
-                .startsWith("pg_wal has 2049 MB, far more than max_wal_size");
+                .startsWith("pg_wal holds 2049 MB, far more than max_wal_size");
         assertThat(told(new KeptWal(2049L << 20, List.of(), SINCE)))
                 .singleElement()
                 .asString()
                 .startsWith(
-                        "pg_wal has 2049 MB, and since "
+                        "pg_wal holds 2049 MB, and since "
                                 + TIME
-                                + " no segment could be archived: correct archive_command");
+                                + " no segment could be archived: fix archive_command");
     }
 
     private List<String> told(KeptWal wal) {

@@ -25,7 +25,7 @@ class BackInTimeTest {
     @Test
     void shouldReadTheRepositoryOnceEverybodyIsStopped() {
         assertThat(next("pg1", "", order(Set.of()), Map.of("pg2", Step.STOPPED)))
-                .isEqualTo(new BackInTime.Wait("waits until these are stopped: pg3"));
+                .isEqualTo(new BackInTime.Wait("is waiting for these nodes to stop: pg3"));
         assertThat(
                         next(
                                 "pg1",

@@ -57,7 +57,7 @@ class SitePreparationTest {
         // Then
         assertThat(alone).isInstanceOf(Preparation.Wait.class);
         assertThat(answered).isEqualTo(START);
-        assertThat(replaced).isEqualTo(new Preparation.Wait("site b has taken the writes"));
+        assertThat(replaced).isEqualTo(new Preparation.Wait("site b has become the active site"));
     }
 
     @Test

@@ -45,7 +45,7 @@ class HeadlineTest {
                 .isEqualTo(
                         new Headline(
                                 Tone.GOOD,
-                                "pg1 takes the writes; a commit waits for 1 of 2 standbys."));
+                                "pg1 is the primary; each commit waits for 1 of 2 standbys."));
     }
 
     @Test
@@ -59,7 +59,8 @@ class HeadlineTest {
 
         // Then
         assertThat(headline.tone()).isEqualTo(Tone.WARNING);
-        assertThat(headline.text()).endsWith("waits for no standby, and may be lost with it.");
+        assertThat(headline.text())
+                .endsWith("do not wait for any standby, and may be lost if it fails.");
     }
 
     @Test
@@ -72,7 +73,7 @@ class HeadlineTest {
                 .isEqualTo(
                         new Headline(
                                 Tone.TROUBLE,
-                                "pg1 is the primary on record, and accepts no writes: it is fenced."));
+                                "pg1 is the recorded primary, but accepts no writes: it is fenced."));
     }
 
     @Test
@@ -108,7 +109,7 @@ class HeadlineTest {
                 .isEqualTo(
                         new Headline(
                                 Tone.TROUBLE,
-                                "pg1 is dead, and nobody takes its place: too few are reachable."));
+                                "pg1 is dead, and no standby is being promoted: too few are reachable."));
     }
 
     @Test
@@ -126,8 +127,11 @@ class HeadlineTest {
         // Then
         assertThat(suspected)
                 .isEqualTo(
-                        new Headline(Tone.BUSY, "pg1 may be dead: clients wait for the verdict."));
-        assertThat(moving).isEqualTo(new Headline(Tone.BUSY, "The writes leave pg1: revoking."));
+                        new Headline(
+                                Tone.BUSY,
+                                "pg1 may be down: clients are paused until that is decided."));
+        assertThat(moving)
+                .isEqualTo(new Headline(Tone.BUSY, "Replacing the primary pg1 (phase: revoking)."));
     }
 
     @Test
@@ -142,10 +146,10 @@ class HeadlineTest {
 
         // Then
         assertThat(alone.tone()).isEqualTo(Tone.TROUBLE);
-        assertThat(alone.text()).contains("No failover-coordinator runs");
+        assertThat(alone.text()).contains("No failover-coordinator is running");
         assertThat(withoutStore.tone()).isEqualTo(Tone.TROUBLE);
         assertThat(withoutStore.text())
-                .startsWith("The monitors see pg1 take the writes. etcd has no quorum");
+                .startsWith("The health-monitors see pg1 accepting writes. etcd has no quorum");
     }
 
     /** Patroni demotes its leader when it cannot reach etcd. */
@@ -159,7 +163,7 @@ class HeadlineTest {
         Headline headline = headline();
 
         // Then
-        assertThat(headline.text()).startsWith("No node takes writes: Patroni");
+        assertThat(headline.text()).startsWith("No node accepts writes: Patroni");
     }
 
     @Test

@@ -31,7 +31,7 @@ class PoolLinesTest {
         assertThat(lines)
                 .singleElement()
                 .asString()
-                .contains("lets nobody new in: no answer")
+                .contains("accepts no new logins: no answer")
                 .doesNotContain("serving");
     }
 

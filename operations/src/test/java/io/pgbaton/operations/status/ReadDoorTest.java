@@ -21,11 +21,11 @@ class ReadDoorTest {
     @CsvSource({
         "standby, streaming, 10.0, ''",
         "standby, 'streaming, restart pending', 0.0, ''",
-        "standby, streaming, 10.1, 'it is 10.1 s behind; reads.maxLag of the cluster file allows 10s'",
-        "standby, streaming, , nobody knows how far it is behind",
+        "standby, streaming, 10.1, 'it is 10.1 s behind; reads.maxLag in the cluster file allows 10s'",
+        "standby, streaming, , its replication lag is unknown",
         "standby, not streaming, 0.0, it does not stream from the primary: not streaming",
         "standby, down (3/3 vantages), , it does not stream from the primary: down (3/3 vantages)",
-        "old primary, fenced, 0.0, 'it is no standby now, but old primary'"
+        "old primary, fenced, 0.0, 'it is not a standby; its role is old primary'"
     })
     void shouldLeadToStandbysThatKeepUp(
             String role, String state, @Nullable Double lag, String objection) {
@@ -44,7 +44,7 @@ class ReadDoorTest {
         assertThat(door(Reads.WhenNone.PRIMARY, false, PRIMARY, BEHIND).objection(PRIMARY))
                 .isNull();
         assertThat(door(Reads.WhenNone.PRIMARY, false, PRIMARY, GOOD).objection(PRIMARY))
-                .endsWith("a standby serves");
+                .endsWith("a standby is available for reads");
         assertThat(door(Reads.WhenNone.REFUSE, false, PRIMARY, BEHIND).objection(PRIMARY))
                 .contains("whenNone");
     }
@@ -53,7 +53,7 @@ class ReadDoorTest {
     @Test
     void shouldLeadToNoPrimaryWhileItsRoleMovesOrItIsSilent() {
         assertThat(door(Reads.WhenNone.PRIMARY, true, PRIMARY, BEHIND).objection(PRIMARY))
-                .isEqualTo("the write role is moving");
+                .isEqualTo("a failover or switchover is in progress");
         NodeLine silent =
                 new NodeLine(
                         "pg1", "-", "primary", "-", "silent", null, null, null, null, null, null);

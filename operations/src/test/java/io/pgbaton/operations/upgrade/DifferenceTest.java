@@ -41,8 +41,8 @@ class DifferenceTest {
                         why ->
                                 assertThat(why)
                                         .contains(
-                                                "not replicated: view public.totals in orders;",
-                                                "make them on the other one")
+                                                "not replicated, and were made on only one side: view public.totals in orders;",
+                                                "make them on the other side")
                                         .endsWith(
                                                 "pgbaton major-upgrade switchback --agree 'view public.totals in orders'"));
     }

@@ -61,33 +61,35 @@ class SideLookTest {
         slots = List.of(slot("99999999999", "f", "t"));
 
         // Then
-        assertThat(look(order()).against()).containsExactly("it has to catch up first");
+        assertThat(look(order()).against())
+                .containsExactly("the inactive side has to catch up first");
 
         // Given
         standbys = List.of();
 
         // Then
-        assertThat(look(order()).against()).containsExactly("pg1-18 does not follow pg2-18");
+        assertThat(look(order()).against()).containsExactly("pg1-18 does not stream from pg2-18");
 
         // Given
         slots = List.of(slot("4096", "f", "f"));
 
         // Then
         assertThat(look(order()).against().getFirst())
-                .isEqualTo("nobody reads the changes of database orders just now");
+                .isEqualTo("the changes of database orders are not being replicated at the moment");
 
         // Given
         slots = List.of(slot("4096", "t", "f"));
 
         // Then
         assertThat(look(order()).against().getFirst())
-                .contains("cannot catch up any more", "idle_replication_slot_timeout");
+                .contains("can no longer catch up", "idle_replication_slot_timeout");
 
         // Given
         slots = List.of();
 
         // Then
-        assertThat(look(order()).against().getFirst()).isEqualTo("no changes are kept for it");
+        assertThat(look(order()).against().getFirst())
+                .isEqualTo("no replication slot retains changes for the inactive side");
         assertThat(look(order()).behind()).isNull();
     }
 
@@ -153,7 +155,7 @@ class SideLookTest {
 
         // Then
         assertThat(look.behind()).isNull();
-        assertThat(look.against()).containsExactly("pg1 cannot be asked: silence");
+        assertThat(look.against()).containsExactly("pg1 cannot be queried: silence");
     }
 
     private static List<@Nullable String> slot(String behind, String lost, String active) {

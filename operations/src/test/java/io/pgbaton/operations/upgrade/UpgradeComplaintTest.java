@@ -30,7 +30,7 @@ class UpgradeComplaintTest {
         // Then
         assertThat(told)
                 .isEqualTo(
-                        "pg_upgrade ended with status 1: could not load library \"$libdir/postgis-3\":"
+                        "pg_upgrade exited with status 1: could not load library \"$libdir/postgis-3\":"
                                 + " ERROR:  could not access file; In database: orders");
     }
 
@@ -50,7 +50,7 @@ class UpgradeComplaintTest {
         assertThat(told("a\nb\nno room\nFailure, exiting\n"))
                 .endsWith(": b; no room; Failure, exiting");
         assertThat(told("see \"/no/such.log\"")).endsWith("such.log\"");
-        assertThat(told("")).isEqualTo("pg_upgrade ended with status 1");
+        assertThat(told("")).isEqualTo("pg_upgrade exited with status 1");
     }
 
     private String told(String output) {
