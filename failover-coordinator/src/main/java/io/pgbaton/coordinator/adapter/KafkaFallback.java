@@ -62,7 +62,7 @@ public final class KafkaFallback implements AutoCloseable {
         }
         changes = 0;
         if (wanted) {
-            LOG.info("a monitor cannot be asked: observations are read from Kafka");
+            LOG.info("a health-monitor is unreachable over HTTP; reading observations from Kafka");
             open = opener.get();
         } else {
             end();
@@ -76,7 +76,7 @@ public final class KafkaFallback implements AutoCloseable {
             try {
                 last.close();
             } catch (Exception e) {
-                LOG.debugf(e, "not closed");
+                LOG.debugf(e, "failed to close the Kafka consumer");
             }
         }
     }

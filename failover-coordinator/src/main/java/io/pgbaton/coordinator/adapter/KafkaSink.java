@@ -73,12 +73,12 @@ public final class KafkaSink implements EventSink, AutoCloseable {
         return switch (state) {
             case Topics.State.Unreachable _ ->
                     Optional.of(
-                            "Kafka does not answer or refuses the login, so no events are delivered; failovers and alerts go on. Start it, or check the coordinators' log and kafka.* settings");
+                            "Kafka is unreachable or rejects the login, so no events are delivered; failovers and alerts still work. Start Kafka, or check the coordinators' log and kafka.* settings");
             case Topics.State.Checked(Map<Topic, String> refused) when refused.isEmpty() ->
                     Optional.empty();
             case Topics.State.Checked(Map<Topic, String> refused) ->
                     Optional.of(
-                            "Kafka refuses these topics, so their events are not delivered: %s. Create them, or grant the ACLs of docs/kafka.md"
+                            "Kafka refuses these topics, so their events are not delivered: %s. Create them, or grant the ACLs listed in docs/kafka.md"
                                     .formatted(listed(refused)));
         };
     }

@@ -65,7 +65,9 @@ public final class MonitorDirectory {
                                 .toList();
                 readAt = System.nanoTime();
             } catch (StoreUnavailable e) {
-                LOG.debugf("monitors unknown cause=%s", e.getMessage());
+                LOG.debugf(
+                        "cannot read the health-monitors' addresses from etcd cause=%s",
+                        e.getMessage());
             }
         }
         return monitors;
@@ -106,7 +108,7 @@ public final class MonitorDirectory {
             String words = String.valueOf(refusal.getMessage());
             if (!words.equals(told.put(monitor.address(), words))) {
                 LOG.warnf(
-                        "monitor cannot be asked vantage=%s address=%s reason=it %s",
+                        "cannot poll health-monitor vantage=%s address=%s reason=it %s",
                         monitor.vantage(), monitor.address(), words);
             }
         }

@@ -109,7 +109,7 @@ public final class NewsPoll implements AutoCloseable {
             @Nullable Throwable failure) {
         directory.tell(monitor, failure);
         if (answer == null || closed || !wanted.getAsBoolean()) {
-            LOG.debugf(failure, "news ended vantage=%s", monitor.vantage());
+            LOG.debugf(failure, "long poll of health-monitor ended vantage=%s", monitor.vantage());
             asked.remove(monitor);
             return;
         }
@@ -117,7 +117,7 @@ public final class NewsPoll implements AutoCloseable {
         try {
             sink.answered(monitor.vantage(), null, askedNanos, answer.nodes(), answer.pools());
         } catch (RuntimeException e) {
-            LOG.errorf(e, "news not taken vantage=%s", monitor.vantage());
+            LOG.errorf(e, "failed to process observations vantage=%s", monitor.vantage());
             news = null;
         }
         if (news == null) {

@@ -111,7 +111,10 @@ public final class ObservationPull implements AutoCloseable {
                                         answer.nodes(),
                                         answer.pools());
                             } else {
-                                LOG.debugf(failure, "no answer vantage=%s", monitor.vantage());
+                                LOG.debugf(
+                                        failure,
+                                        "health-monitor did not respond vantage=%s",
+                                        monitor.vantage());
                                 notBefore.put(
                                         monitor.address(),
                                         System.nanoTime() + AFTER_FAILURE.toNanos());

@@ -69,12 +69,12 @@ public final class PoolFeed {
 
     private static PoolReachability reachability(PoolObserved seen) {
         if (!seen.reachable()) {
-            return new PoolReachability(false, "does not answer: " + seen.detail());
+            return new PoolReachability(false, "does not respond: " + seen.detail());
         }
         Long queryWait = seen.queryWaitMillis();
         return new PoolReachability(
                 true,
-                "answers vantage " + seen.vantage(),
+                "responds to vantage " + seen.vantage(),
                 seen.remarks() == null ? List.of() : seen.remarks(),
                 seen.paused(),
                 shut(seen),

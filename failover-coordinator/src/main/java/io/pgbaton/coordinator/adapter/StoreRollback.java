@@ -58,7 +58,9 @@ public final class StoreRollback {
         boolean first =
                 store.commit(null, List.of(Change.create(Key.putBack(before.name()), mark)))
                         .isPresent();
-        LOG.warnf("etcd has an older copy cluster=%s marked=%s", before.name(), first);
+        LOG.warnf(
+                "etcd has an outdated copy of the cluster's data cluster=%s marked=%s",
+                before.name(), first);
     }
 
     /**
@@ -71,13 +73,13 @@ public final class StoreRollback {
                         cluster,
                         LOST,
                         "critical",
-                        "etcd has lost all that it knew of %s, whose primary was %s in epoch %s; if that one dies, nobody replaces it: pgbaton keys restore FILE, then pgbaton apply -f FILE --recover %s"
+                        "etcd has lost all data for cluster %s, whose primary was %s in epoch %s; there is no failover if the primary dies. Run pgbaton keys restore FILE, then pgbaton apply -f FILE --recover %s"
                                 .formatted(cluster, known.primary(), known.epoch(), cluster),
                         "refusals.md#" + LOST,
                         clock.instant());
         boolean first =
                 store.commit(null, List.of(Change.create(Key.alert(cluster, LOST, cluster), alert)))
                         .isPresent();
-        LOG.errorf("etcd has lost a cluster cluster=%s told=%s", cluster, first);
+        LOG.errorf("etcd has lost all data for a cluster cluster=%s alerted=%s", cluster, first);
     }
 }

@@ -25,14 +25,14 @@ public final class DegradedAlert {
         } else if (rule.synchronous()) {
             alert.open(
                     "warning",
-                    "commits wait for %d of the %d standbys that the cluster file asks for"
+                    "commits wait for only %d of the %d synchronous standbys that the cluster file specifies"
                             .formatted(rule.n(), asked));
         } else {
             alert.open(
                     "critical",
-                    "n = 0: commits are on "
+                    "replication is asynchronous (n = 0): new commits may exist only on "
                             + rule.primary()
-                            + " only, and are lost if it is lost");
+                            + ", and can be lost if it fails");
         }
     }
 }

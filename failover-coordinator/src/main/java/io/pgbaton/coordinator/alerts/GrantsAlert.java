@@ -39,9 +39,9 @@ public final class GrantsAlert {
         } else {
             alert.open(
                     "critical",
-                    "the monitor's role may not read replication on "
+                    "the monitor role lacks the privilege to read the replication status on "
                             + String.join(", ", unread)
-                            + ": no failover would begin; run the grants again");
+                            + ", so no failover would start; run the grants again on the primary");
         }
     }
 

@@ -74,7 +74,7 @@ final class PartsWatch {
         try {
             register(decider.store());
         } catch (StoreUnavailable e) {
-            LOG.debugf("parts are as they were cause=%s", e.getMessage());
+            LOG.debugf("cannot read the registered services from etcd cause=%s", e.getMessage());
         }
     }
 

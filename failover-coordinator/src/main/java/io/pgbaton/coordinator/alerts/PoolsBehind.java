@@ -56,7 +56,7 @@ public final class PoolsBehind {
             context.spec().pools().forEach(pool -> look(pool.name(), topology));
             clearRemoved();
         } catch (StoreUnavailable e) {
-            LOG.debugf("pools not looked at reason=%s", e.getMessage());
+            LOG.debugf("pool routing check failed reason=%s", e.getMessage());
         }
     }
 
@@ -78,9 +78,9 @@ public final class PoolsBehind {
 
     private static String text(String pool, @Nullable AppliedPool applied, Topology topology) {
         return applied == null
-                ? "no pool-configurator leads pool %s yet: see whether one runs, and its log"
+                ? "no pool-configurator has configured pool %s yet; check that one is running, and see its log"
                         .formatted(pool)
-                : "pool %s was last led to %s, and the primary is %s: see the log of %s"
+                : "pool %s was last routed to %s, but the primary is %s; see the log of pool-configurator %s"
                         .formatted(pool, applied.target(), topology.primary(), applied.by());
     }
 

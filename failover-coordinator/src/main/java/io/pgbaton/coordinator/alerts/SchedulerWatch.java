@@ -49,7 +49,7 @@ public final class SchedulerWatch {
         } else if (lasts.compareTo(PATIENCE) >= 0) {
             alert.open(
                     "critical",
-                    "no backup-scheduler looks after "
+                    "no backup-scheduler is active for cluster "
                             + context.spec().name()
                             + ", so no backups are taken; start one");
         }

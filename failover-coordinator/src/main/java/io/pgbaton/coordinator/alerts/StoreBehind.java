@@ -80,7 +80,7 @@ public final class StoreBehind {
     /** Returns the message for operators, including the command that ends the refusal. */
     public String reason() {
         return Veto.ETCD_BEHIND.text()
-                + "; to go on by the nodes' records: pgbaton apply -f FILE --recover "
+                + "; to continue from the nodes' records, run pgbaton apply -f FILE --recover "
                 + context.spec().name();
     }
 
@@ -105,19 +105,19 @@ public final class StoreBehind {
                         back ->
                                 against.put(
                                         context.spec().name(),
-                                        "etcd has an older copy, of %s (%s)"
+                                        "etcd has an outdated copy of the data, from %s (flagged by %s)"
                                                 .formatted(back.saved(), back.author())));
         promises.above(newest, context.spec(), evidence)
                 .forEach(
                         (node, promise) ->
                                 against.put(
                                         node,
-                                        "knows epoch %s; etcd's data end at %s%s"
+                                        "has a record of epoch %s; etcd's data ends at epoch %s%s"
                                                 .formatted(
                                                         promise.epoch(),
                                                         newest.epoch(),
                                                         promise.epoch().equals(newest.epoch())
-                                                                ? ", and not of that decider"
+                                                                ? ", and does not include the decider that wrote that record"
                                                                 : "")));
         return against;
     }

@@ -100,7 +100,9 @@ final class SuspicionWriter implements AutoCloseable {
                         // so reload before retrying.
                         loaded = false;
                         failed = true;
-                        LOG.infof("suspicion not written cause=%s", e.getMessage());
+                        LOG.infof(
+                                "failed to write the suspicion key to etcd cause=%s",
+                                e.getMessage());
                     }
                 });
     }

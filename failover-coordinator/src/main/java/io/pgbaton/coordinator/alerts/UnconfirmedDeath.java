@@ -61,7 +61,7 @@ public final class UnconfirmedDeath {
             refusals.tell(
                     topology.epoch(),
                     Veto.MONITOR_BLIND,
-                    "no majority reaches " + primary + ", but " + Veto.MONITOR_BLIND.text(),
+                    "most vantages cannot reach " + primary + ", but " + Veto.MONITOR_BLIND.text(),
                     unread(judgement));
             return;
         }
@@ -80,7 +80,11 @@ public final class UnconfirmedDeath {
         Map<String, String> nodes = new TreeMap<>();
         judgement
                 .unread()
-                .forEach(node -> nodes.put(node, "its receiver may not be read: a grant is gone"));
+                .forEach(
+                        node ->
+                                nodes.put(
+                                        node,
+                                        "the monitor role cannot read its walreceiver status: a grant is missing"));
         return nodes;
     }
 }

@@ -84,11 +84,11 @@ final class VerdictRecorder {
     private static String cure(Verdict verdict) {
         return switch (verdict) {
             case Verdict.DiskFull d ->
-                    "make room there: see unused replication slots, archive_command, temporary files and logs";
+                    "free disk space on that node: check for unused replication slots, a failing archive_command, temporary files and logs";
             case Verdict.NoLogins n ->
-                    "see its server's log, and who is connected (pg_stat_activity); pgbaton switchover moves the role away if a coordinator is connected still";
+                    "check the server log and pg_stat_activity; pgbaton switchover can promote a standby if a coordinator is still connected to this node";
             default ->
-                    "run there: alter system reset default_transaction_read_only, and then select pg_reload_conf()";
+                    "run on that node: alter system reset default_transaction_read_only, and then select pg_reload_conf()";
         };
     }
 }

@@ -30,7 +30,9 @@ public final class Chores implements AutoCloseable {
                             try {
                                 work.run();
                             } catch (RuntimeException e) {
-                                LOG.debugf("housekeeping what=%s cause=%s", what, e.getMessage());
+                                LOG.debugf(
+                                        "maintenance task failed task=%s cause=%s",
+                                        what, e.getMessage());
                             } finally {
                                 since.postpone(what, again);
                             }

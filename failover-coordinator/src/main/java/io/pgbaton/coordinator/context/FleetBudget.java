@@ -38,7 +38,7 @@ public final class FleetBudget {
         public Limits {
             if (most < 1 || percent < 0 || percent > 100 || !window.isPositive()) {
                 throw new IllegalArgumentException(
-                        "pgbaton.fleet: most is at least 1, percent is 0 to 100, window is positive");
+                        "invalid pgbaton.fleet settings: most must be at least 1, percent must be 0 to 100, and window must be positive");
             }
         }
 
@@ -75,7 +75,7 @@ public final class FleetBudget {
         return others.size() < most
                 ? Optional.empty()
                 : Optional.of(
-                        "%d clusters began a failover within %d s (%s), and no more than %d may"
+                        "%d clusters started a failover within %d s (%s), and the limit is %d"
                                 .formatted(
                                         others.size(),
                                         limits.window().toSeconds(),

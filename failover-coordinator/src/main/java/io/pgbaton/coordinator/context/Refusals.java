@@ -62,7 +62,7 @@ public final class Refusals {
         toldVeto = veto;
         toldEpoch = epoch;
         toldNodes = Set.copyOf(nodes.keySet());
-        LOG.warnf("refused veto=%s reason=%s nodes=%s", veto.label(), reason, nodes);
+        LOG.warnf("operation refused veto=%s reason=%s nodes=%s", veto.label(), reason, nodes);
         alert(veto, reason);
         book.notices().refusal(new Refusal(epoch, veto.label(), reason, new TreeMap<>(nodes), now));
         context.tellRefused(epoch, veto, reason, new TreeMap<>(nodes), now);
@@ -103,7 +103,7 @@ public final class Refusals {
             return;
         }
         Alert.ofCluster(context, veto.label())
-                .open("critical", reason + "; to have it fail over: " + veto.command().get());
+                .open("critical", reason + "; to start the failover, run " + veto.command().get());
     }
 
     /**

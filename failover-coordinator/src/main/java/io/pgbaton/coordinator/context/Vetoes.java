@@ -114,7 +114,7 @@ public final class Vetoes {
             return Optional.of(
                     Objection.of(
                             fleets ? Veto.FLEET_BUDGET : Veto.ON_HOLD,
-                            "by " + hold.get().author() + ", " + hold.get().reason()));
+                            "set by " + hold.get().author() + ", " + hold.get().reason()));
         }
         String primary = topology.primary();
         List<DurabilityRule> rules = Quorum.rules(topology, book.epochs());
@@ -148,7 +148,7 @@ public final class Vetoes {
         }
         if (!judgement.verdict().convicts()) {
             return new Forecast.Succession.Nobody(
-                    "its death could not be proven: " + judgement.reason(), false);
+                    "the primary's failure could not be confirmed: " + judgement.reason(), false);
         }
         return new Forecast.Succession.Of(
                 DryCheck.successors(

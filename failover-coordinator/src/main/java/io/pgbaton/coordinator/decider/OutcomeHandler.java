@@ -67,7 +67,7 @@ final class OutcomeHandler {
             }
             case Outcome.GivenUp(String why) -> {
                 over();
-                LOG.warnf("switchover given up epoch=%s cause=%s", epoch, why);
+                LOG.warnf("switchover aborted epoch=%s cause=%s", epoch, why);
             }
             case Outcome.Refused(Veto veto, Map<String, String> nodes) ->
                     refusals.tell(epoch, veto, veto.text(), nodes);

@@ -93,7 +93,7 @@ final class StuckPrimary {
                 judgement.verdict().label()
                         + " ("
                         + judgement.reason()
-                        + "), but too few standbys could be told to reconnect",
+                        + "), but too few standbys could be made to reconnect",
                 against);
     }
 
@@ -123,7 +123,7 @@ final class StuckPrimary {
                         () -> {
                             threads.forEach(StuckPrimary::join);
                             LOG.infof(
-                                    "voters dial afresh primary=%s took=%s against=%s",
+                                    "forced the voters to reconnect primary=%s succeeded=%s failed=%s",
                                     topology.primary(), took, against);
                             redialing =
                                     new Redialing.Done(

@@ -85,7 +85,7 @@ final class Term implements Runnable {
 
     @Override
     public void run() {
-        LOG.infof("term began cluster=%s token=%d", decider.cluster(), book.token());
+        LOG.infof("decider term began cluster=%s token=%d", decider.cluster(), book.token());
         NodePods pods = decider.pods();
         PodDoors doors = pods == null ? null : new PodDoors(decider, pods, alerts);
         try {
@@ -105,7 +105,7 @@ final class Term implements Runnable {
             alerts.close();
             warm.close();
             lease.close();
-            LOG.infof("term ended cluster=%s token=%d", decider.cluster(), book.token());
+            LOG.infof("decider term ended cluster=%s token=%d", decider.cluster(), book.token());
         }
     }
 
@@ -121,18 +121,22 @@ final class Term implements Runnable {
                 round();
                 news = decider.evidence().await(news, calm ? CALM_TICK : TICK);
             } catch (StepGuard.LeadershipLost e) {
-                LOG.infof("step refused cluster=%s cause=%s", decider.cluster(), e.getMessage());
+                LOG.infof(
+                        "step aborted, leadership may be lost cluster=%s cause=%s",
+                        decider.cluster(), e.getMessage());
                 loaded = false;
                 pause();
             } catch (StoreUnavailable e) {
-                LOG.warnf("etcd silent cluster=%s cause=%s", decider.cluster(), e.getMessage());
+                LOG.warnf(
+                        "etcd is unavailable cluster=%s cause=%s",
+                        decider.cluster(), e.getMessage());
                 loaded = false;
                 pause();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 ended = true;
             } catch (RuntimeException e) {
-                LOG.errorf(e, "round failed cluster=%s", decider.cluster());
+                LOG.errorf(e, "decider round failed cluster=%s", decider.cluster());
                 loaded = false;
                 pause();
             }

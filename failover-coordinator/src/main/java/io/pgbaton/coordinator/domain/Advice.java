@@ -61,13 +61,13 @@ public record Advice(String text, Map<String, String> nodes) {
             nodes.put(
                     voter,
                     voter.equals(to)
-                            ? "would be promoted: ends at " + candidates.end(voter)
-                            : candidates.objection(voter).orElse("would follow"));
+                            ? "would be promoted: its WAL ends at " + candidates.end(voter)
+                            : candidates.objection(voter).orElse("would follow the new primary"));
         }
         return new Advice(
                 to == null
-                        ? "a failover would find nobody to promote"
-                        : "the role would go from " + primary + " to " + to,
+                        ? "a failover would find no standby to promote"
+                        : "pgbaton would fail over from " + primary + " to " + to,
                 nodes);
     }
 }

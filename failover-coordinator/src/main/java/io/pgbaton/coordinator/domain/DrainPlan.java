@@ -86,7 +86,7 @@ public record DrainPlan(
                                         : "up to " + Quantity.text(timeout) + ", and ",
                                 Quantity.text(pause),
                                 limit == null ? "" : " (" + limit + ")",
-                                terminate ? "terminates their sessions" : "gives up"));
+                                terminate ? "terminates their sessions" : "aborts the switchover"));
     }
 
     /** Returns advice on what to do about transactions that outlasted the pause. */

@@ -58,23 +58,30 @@ public final class Exposure {
         }
         OptionalLong missing = missing(spec, evidence, without);
         if (missing.isEmpty()) {
-            return refused(without, "was not seen lately: nobody knows what a failover would lose");
+            return refused(
+                    without,
+                    "has not been seen recently, so the data loss of a failover is unknown");
         }
         if (missing.getAsLong() > spec.failover().maxLagBytes()) {
             return refused(
                     without,
                     "had written "
                             + missing.getAsLong()
-                            + " bytes more than any standby has, and failover.maxLagBytes is "
+                            + " bytes more WAL than any reachable standby has, and failover.maxLagBytes is "
                             + spec.failover().maxLagBytes());
         }
         if (!(verdict instanceof Verdict.Dead)) {
-            return refused(without, "is not proven dead, and may go on without any standby");
+            return refused(
+                    without, "is not proven dead, and may still be committing without a standby");
         }
         return answering(spec, evidence, without)
                 .flatMap(
                         vantage ->
-                                refused(without, "answers " + vantage + ", and needs no standby"));
+                                refused(
+                                        without,
+                                        "still responds to vantage "
+                                                + vantage
+                                                + ", and can commit without a standby"));
     }
 
     /**

@@ -155,18 +155,22 @@ public record ForcePreflight(
             return new Check("hold", true, "none");
         }
         boolean persons = hold.kind() == Hold.Kind.OPERATOR;
-        return new Check("hold", !persons, hold.told() + (persons ? "; pgbaton release" : ""));
+        return new Check(
+                "hold",
+                !persons,
+                hold.told() + (persons ? "; run pgbaton release to end the hold" : ""));
     }
 
     private Check journal() {
         if (open == null) {
-            return new Check("journal", true, "no recovery is open");
+            return new Check("journal", true, "no failover or switchover is in progress");
         }
-        String epoch = "epoch " + open.epoch() + " is in " + open.phase();
+        String epoch = "epoch " + open.epoch() + " is in phase " + open.phase();
         return switch (open.phase()) {
-            case PREPARING -> new Check("journal", false, epoch + " and ends by itself; ask again");
+            case PREPARING ->
+                    new Check("journal", false, epoch + ", which ends automatically; try again");
             case REVOKING -> new Check("journal", true, epoch + " and continues");
-            default -> new Check("journal", true, epoch + " and is abandoned for a new one");
+            default -> new Check("journal", true, epoch + " and will be abandoned for a new one");
         };
     }
 
@@ -175,10 +179,10 @@ public record ForcePreflight(
                 "voters",
                 true,
                 missing.isEmpty()
-                        ? "enough are reachable: nothing that was acknowledged is lost"
-                        : "without "
+                        ? "enough are reachable: no acknowledged commit will be lost"
+                        : "proceeding without "
                                 + String.join(", ", missing)
-                                + ", which may have what nobody else has");
+                                + ", which may have the only copy of acknowledged commits");
     }
 
     /** Returns whether a check verifies that a node which could still accept writes is down. */
@@ -197,18 +201,20 @@ public record ForcePreflight(
             return new Check(
                     name,
                     false,
-                    life.get() + ", and could go on with voters that are missing: stop it first");
+                    life.get()
+                            + ", so it could keep committing with the missing voters; stop it first");
         }
         if (signs.provenDown(node)) {
-            return new Check(name, true, "a majority of vantages is refused");
+            return new Check(name, true, "refuses connections from a majority of vantages");
         }
         return new Check(
                 name,
                 order.fenced(),
                 order.fenced()
-                        ? "is silent; off on the word of " + order.author()
-                        : "is silent, which proves nothing: make sure that it is off, or cut from"
-                                + " clients and standbys, then say --fenced");
+                        ? "does not respond, and is powered off or isolated according to "
+                                + order.author()
+                        : "does not respond, but may still be running; make sure that it is powered off or"
+                                + " isolated from clients and standbys, then add --fenced");
     }
 
     private static Check accepted(List<String> missing, FailoverRequest order) {
@@ -219,12 +225,13 @@ public record ForcePreflight(
                 more.isEmpty(),
                 more.isEmpty()
                         ? "by " + order.author()
-                        : String.join(", ", more) + " went missing since it was shown");
+                        : String.join(", ", more)
+                                + " became unreachable after the report was shown");
     }
 
     private Check candidate(Candidates candidates, @Nullable String wanted, @Nullable String to) {
         if (to != null) {
-            return new Check("candidate", true, to + " ends at " + candidates.end(to));
+            return new Check("candidate", true, to + " has WAL up to " + candidates.end(to));
         }
         Collection<String> asked = wanted == null ? candidates.heard().keySet() : List.of(wanted);
         List<String> against = new ArrayList<>();

@@ -78,12 +78,15 @@ public final class Judge {
         if (primary.provenDead().size() >= majority) {
             return voters.starved()
                     ? new Verdict.Dead()
-                    : vouchedOr(voters, primary, "too few voters are cut off");
+                    : vouchedOr(voters, primary, "too few voters are confirmed as disconnected");
         }
         if (primary.provenMissing().size() >= majority) {
             return voters.starved()
                     ? new Verdict.Silent()
-                    : vouchedOr(voters, primary, "silent, but too few voters are cut off");
+                    : vouchedOr(
+                            voters,
+                            primary,
+                            "no response, but too few voters are confirmed as disconnected");
         }
         if (primary.restarting().size() >= majority) {
             return new Verdict.Restarting();
@@ -105,10 +108,10 @@ public final class Judge {
         }
         if (primary.failing().isEmpty()) {
             return primary.alive().isEmpty()
-                    ? new Verdict.Inconclusive("no fresh evidence about " + topology.primary())
+                    ? new Verdict.Inconclusive("no recent observations of " + topology.primary())
                     : new Verdict.Healthy();
         }
-        return vouchedOr(voters, primary, "not proven for long enough, or by too few vantages");
+        return vouchedOr(voters, primary, "probes have failed too briefly, or at too few vantages");
     }
 
     /**
@@ -170,38 +173,45 @@ public final class Judge {
             CommitEvidence commits) {
         return switch (verdict) {
             case Verdict.Dead d ->
-                    "refused twice by "
+                    "connection refused twice at vantages "
                             + primary.provenDead()
-                            + ", voters cut off: "
+                            + ", voters disconnected: "
                             + voters.cutOff();
             case Verdict.Silent s ->
-                    "silent for "
+                    "no response at vantages "
                             + primary.provenMissing()
-                            + ", voters cut off: "
+                            + ", voters disconnected: "
                             + voters.cutOff();
             case Verdict.Stuck s ->
-                    "answers, but no commit has gone through for "
+                    "responds, but no commit has completed for "
                             + s.lasted().toMillis()
-                            + " ms, voters heard: "
+                            + " ms, voters connected: "
                             + voters.vouching();
             case Verdict.DiskFull d ->
-                    "its server has no room to write to (53100), told to " + commits.diskFull();
+                    "out of disk space (SQLSTATE 53100), reported by vantages "
+                            + commits.diskFull();
             case Verdict.ReadOnly r ->
-                    "its server takes no writes (25006), told to " + commits.readOnly();
+                    "writes are rejected (SQLSTATE 25006), reported by vantages "
+                            + commits.readOnly();
             case Verdict.NoLogins n ->
                     (OwnRole.concerns(n.why())
-                                    ? "the health-monitors, and perhaps everybody, get no new connection: "
-                                    : "it serves whoever is connected, and lets nobody new in: ")
+                                    ? "the health-monitors cannot open new connections, and clients may be affected too: "
+                                    : "existing sessions work, but new connections fail: ")
                             + n.why();
             case Verdict.Zombie z ->
-                    "an old primary takes writes on a timeline of the past: " + z.nodes();
+                    "an old primary accepts writes on an earlier timeline: " + z.nodes();
             case Verdict.Inconclusive i -> i.why();
-            case Verdict.SplitBrain s -> "these take writes at once: " + s.writable();
+            case Verdict.SplitBrain s ->
+                    "several nodes accept writes at the same time: " + s.writable();
             case Verdict.UnreachableFrom u ->
-                    "missed by " + u.vantages() + ", heard by " + voters.vouching();
-            case Verdict.Suspected s -> "refused at " + s.vantages();
-            case Verdict.Restarting r -> "starting, stopping or recovering (57P03)";
-            case Verdict.Healthy h -> "answers " + primary.alive();
+                    "not reachable from vantages "
+                            + u.vantages()
+                            + ", voters connected: "
+                            + voters.vouching();
+            case Verdict.Suspected s -> "connection refused at vantages " + s.vantages();
+            case Verdict.Restarting r ->
+                    "starting up, shutting down or recovering (SQLSTATE 57P03)";
+            case Verdict.Healthy h -> "responds to vantages " + primary.alive();
         };
     }
 }

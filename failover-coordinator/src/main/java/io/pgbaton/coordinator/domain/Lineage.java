@@ -37,6 +37,6 @@ public record Lineage(Line shared, @Nullable Line own) {
 
     @Override
     public String toString() {
-        return "the line before " + shared.end();
+        return "WAL history up to " + shared.end();
     }
 }

@@ -56,7 +56,9 @@ public final class NextEpochOption {
         }
         return writable.timeline() > candidate.fork().timeline()
                 ? anotherRule(spec, open, candidate, evidence)
-                : Optional.of(candidate.node() + " was killed in mid-promotion, and started [T10]");
+                : Optional.of(
+                        candidate.node()
+                                + " was killed during its promotion, and restarted on the old timeline [T10]");
     }
 
     /**
@@ -71,7 +73,8 @@ public final class NextEpochOption {
         boolean more = !Unsealed.widened(spec, rule, rule.epoch()).equals(rule);
         return open.phase() == RecoveryPhase.SEALING && !rule.acknowledgedBy(reachable) && more
                 ? Optional.of(
-                        candidate.node() + " waits for voters that are lost; others may do instead")
+                        candidate.node()
+                                + " is waiting for unreachable voters; other standbys may be able to acknowledge instead")
                 : Optional.empty();
     }
 
@@ -119,7 +122,7 @@ public final class NextEpochOption {
                         && Quorum.enough(unsealed, heard)
                         && topology.rule().acknowledgedBy(left)
                 ? Optional.of(
-                        "nobody can follow %s, so %s takes the writes back; check the replication login at %s (password file, pg_hba.conf, certificates) in the logs of %s"
+                        "no standby can replicate from %s, so %s is reinstated as the primary; check the replication login at %s (password file, pg_hba.conf, certificates) in the logs of %s"
                                 .formatted(
                                         candidate.node(),
                                         topology.primary(),
@@ -168,7 +171,9 @@ public final class NextEpochOption {
             }
         }
         return Quorum.enough(unsealed, standbys)
-                ? Optional.of(candidate.node() + " is lost; those that are left meet its rule")
+                ? Optional.of(
+                        candidate.node()
+                                + " is unreachable or not promoted; enough of its voters remain to continue without it")
                 : Optional.empty();
     }
 }

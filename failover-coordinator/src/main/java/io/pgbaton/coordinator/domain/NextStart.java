@@ -110,12 +110,12 @@ public record NextStart(
         }
         if (next("port") != now("port")) {
             found.add(
-                    "port changes to %s, and the cluster file has %s"
+                    "port changes to %s, but the cluster file has %s"
                             .formatted(next("port"), node.endpoint()));
         }
         if (changes("listen_addresses") && !listensAt(node.host())) {
             found.add(
-                    "listen_addresses changes to '%s', without %s"
+                    "listen_addresses changes to '%s', which does not include %s"
                             .formatted(text("listen_addresses"), node.host()));
         }
         return found;

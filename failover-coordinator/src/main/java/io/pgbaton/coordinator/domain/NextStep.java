@@ -95,7 +95,8 @@ public sealed interface NextStep {
         }
         boolean stuck = seen.inVain().compareTo(IN_VAIN) > 0;
         if ((isGone(seen, needed) || stuck) && hasOtherWay(seen, needed)) {
-            return Optional.of(needed + " is lost; another way is legal");
+            return Optional.of(
+                    needed + " is unreachable or makes no progress; another node can be promoted");
         }
         Optional<String> option =
                 stuck

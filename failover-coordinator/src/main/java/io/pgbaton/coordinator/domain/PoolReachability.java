@@ -64,12 +64,12 @@ public record PoolReachability(
                     name, true, "receives no new clients, so the switchover does not wait for it");
         }
         if (!pool.queues() && (sight == null || sight.reachable())) {
-            String detail = "cannot hold its clients back: they are disconnected";
+            String detail = "cannot queue its clients, so they will be disconnected";
             return new SwitchoverReport.Check(
                     name, true, sight == null ? detail : sight.remarked(detail));
         }
         return sight == null
-                ? new SwitchoverReport.Check(name, true, "not seen by any vantage lately")
+                ? new SwitchoverReport.Check(name, true, "not observed by any vantage recently")
                 : new SwitchoverReport.Check(
                         name, sight.reachable(), sight.remarked(sight.detail()));
     }

@@ -72,14 +72,14 @@ public record Preflight(
         if (!readiness.told().isEmpty()) {
             // For information only: the findings that block the switchover have failed a check
             // above.
-            checks.add(passed("to mend", String.join("; ", readiness.told())));
+            checks.add(passed("to fix", String.join("; ", readiness.told())));
         }
         @Nullable String unknown = to == null ? null : readiness.unknown().get(to);
         if (unknown != null) {
             checks.add(
                     passed(
                             SwitchoverReport.UNKNOWN,
-                            "%s: %s; if nobody can follow, %s"
+                            "%s: %s; if no standby can replicate from it, %s"
                                     .formatted(to, unknown, unfollowed(String.valueOf(to)))));
         }
         readiness.unchecked().stream()
@@ -94,7 +94,7 @@ public record Preflight(
             checks.add(
                     passed(
                             "site " + sites.other(),
-                            "is not waited for: statements through its pools, if it has any, fail for a moment"));
+                            "is not waited for: statements through its pools, if it has any, will fail briefly"));
         }
         return new SwitchoverReport(topology.primary(), to, checks);
     }
@@ -107,7 +107,7 @@ public record Preflight(
         List<String> left =
                 topology.rule().voters().stream().filter(voter -> !voter.equals(to)).toList();
         return topology.rule().acknowledgedBy(left)
-                ? "%s takes the writes back after some %d s"
+                ? "%s is reinstated as the primary after about %d s"
                         .formatted(topology.primary(), NextStep.UNFOLLOWED.toSeconds())
                 : "writes wait until that is corrected";
     }
@@ -121,11 +121,13 @@ public record Preflight(
 
     private SwitchoverReport.Check held() {
         if (hold != null && hold.kind() == Hold.Kind.AFTER_FAILOVER) {
-            return passed("hold", "that of the last failover, which keeps automation back only");
+            return passed(
+                    "hold",
+                    "only the hold after the last failover, which does not block a switchover");
         }
         return hold == null
                 ? passed("hold", "none")
-                : failed("hold", hold.told() + "; pgbaton release");
+                : failed("hold", hold.told() + "; run pgbaton release to end the hold");
     }
 
     private SwitchoverReport.Check primary() {
@@ -151,7 +153,7 @@ public record Preflight(
         NodeState state = evidence.state(to).orElseThrow();
         return passed(
                 "candidate",
-                "%s streams, %d bytes behind, %d to replay"
+                "%s is streaming, %d bytes behind, %d bytes to replay"
                         .formatted(
                                 to,
                                 evidence.lag(topology.primary(), to).orElse(0L),

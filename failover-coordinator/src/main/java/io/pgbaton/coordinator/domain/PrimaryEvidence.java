@@ -90,11 +90,11 @@ record PrimaryEvidence(
                         + seen.outcome().name().toLowerCase(Locale.ROOT)
                         + ", "
                         + seen.outcomeCount()
-                        + " in "
+                        + " probe(s) in "
                         + seen.outcomeAgeMillis()
                         + " ms"
                         + (sighting.missing().compareTo(lasted) > 0
-                                ? ", missed for " + sighting.missing().toMillis() + " ms"
+                                ? ", unreachable for " + sighting.missing().toMillis() + " ms"
                                 : ""));
     }
 }

@@ -47,7 +47,7 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
      */
     public Optional<String> notWhole() {
         if (topology.pending() != null) {
-            return Optional.of("the rule is being changed to " + topology.pending().names());
+            return Optional.of("the quorum rule is being changed to " + topology.pending().names());
         }
         return spec.nodes().stream()
                 .map(ClusterSpec.Node::name)
@@ -111,7 +111,7 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
         left.retainAll(stop.pending());
         Optional<String> out = notInSync(stop.node());
         return out.isEmpty() && !left.isEmpty()
-                ? Optional.of(stop.node() + " still waits for a restart for " + left)
+                ? Optional.of(stop.node() + " still has a pending restart for " + left)
                 : out;
     }
 }

@@ -138,7 +138,7 @@ public final class RulePlan {
     public static String told(DurabilityRule before, DurabilityRule after) {
         Set<String> added = filtered(after.voters(), v -> !before.voters().contains(v));
         Set<String> dropped = filtered(before.voters(), v -> !after.voters().contains(v));
-        StringBuilder text = new StringBuilder("rule changed to ");
+        StringBuilder text = new StringBuilder("quorum rule changed to ");
         text.append(after.synchronous() ? after.names() : "n = 0 of " + after.voters());
         if (!added.isEmpty()) {
             text.append(": added ").append(String.join(", ", added));

@@ -18,13 +18,13 @@ record SignsOfLife(ClusterSpec spec, Topology topology, Evidence evidence) {
     Optional<String> of(String node) {
         for (Map.Entry<String, Sighting> sight : evidence.of(node).entrySet()) {
             if (sight.getValue().fresh() && !sight.getValue().missed()) {
-                return Optional.of("it still answers vantage " + sight.getKey());
+                return Optional.of(node + " still responds to vantage " + sight.getKey());
             }
         }
         boolean heard =
                 node.equals(topology.primary())
                         && VoterEvidence.of(spec, topology, evidence).anyVouching();
-        return heard ? Optional.of("a voter still streams from it") : Optional.empty();
+        return heard ? Optional.of("a voter still streams from " + node) : Optional.empty();
     }
 
     /**

@@ -62,14 +62,14 @@ public record SiteChecks(
                                         judgement.reason())));
         checks.add(held());
         if (topology.pending() != null) {
-            checks.add(new Check("rule", false, "is being changed; ask again"));
+            checks.add(new Check("rule", false, "is being changed; try again"));
         }
         if (!request.nodes().equals(declared(sight.spec()))) {
             checks.add(
                     new Check(
                             "files",
                             false,
-                            "the sites have different nodes in their cluster files; apply the same file at both"));
+                            "the sites have different nodes in their cluster files; apply the same file at both sites"));
         }
         checks.add(
                 new Check(
@@ -78,7 +78,7 @@ public record SiteChecks(
                         restart.map(why -> why + ", and the old primary has to be stopped")
                                 .orElse(
                                         topology.primary()
-                                                + " is stopped by restart.command, and follows")));
+                                                + " will be stopped by restart.command, and become a standby")));
         List<String> unheard =
                 sight.spec().farNodes().stream()
                         .map(ClusterSpec.Node::name)
@@ -87,9 +87,9 @@ public record SiteChecks(
         if (!unheard.isEmpty()) {
             checks.add(
                     new Check(
-                            "way back",
+                            "rollback",
                             false,
-                            "site %s gets no answer from %s, and could not keep the writes if the move broke off"
+                            "site %s gets no response from %s, so it could not stay active if the switchover failed"
                                     .formatted(sight.sites().here(), String.join(", ", unheard))));
         }
         sight.spec().pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
@@ -110,7 +110,7 @@ public record SiteChecks(
                     new Check(
                             "link",
                             false,
-                            "%s is not seen to take the writes; if site %s is lost: pgbaton site take --force --reason TEXT"
+                            "%s is unreachable or does not accept writes; if site %s is lost, run pgbaton site take --force --reason TEXT"
                                     .formatted(topology.primary(), sight.sites().other())));
             return checks;
         }
@@ -126,7 +126,9 @@ public record SiteChecks(
                     new Check(
                             "standby",
                             against.isEmpty(),
-                            node.name() + " " + against.orElse("follows " + topology.primary())));
+                            node.name()
+                                    + " "
+                                    + against.orElse("streams from " + topology.primary())));
         }
         for (Finding finding : parts) {
             // Without enough monitors, the site would become active but could never fail over.
@@ -137,7 +139,7 @@ public record SiteChecks(
                             finding.text()));
         }
         if (!readiness.told().isEmpty()) {
-            checks.add(new Check("to mend", true, String.join("; ", readiness.told())));
+            checks.add(new Check("to fix", true, String.join("; ", readiness.told())));
         }
         readiness
                 .unknown()
@@ -156,27 +158,27 @@ public record SiteChecks(
         NodeLook look = sight.of(node.name()).orElse(null);
         if (look == null) {
             return Optional.of(
-                    "does not answer: start it, or take it out of the file at both sites");
+                    "does not respond; start it, or remove it from the cluster file at both sites");
         }
         if (!look.follows(topology.epoch(), node.name())) {
-            return Optional.of("does not follow " + topology.primary());
+            return Optional.of("does not stream from " + topology.primary());
         }
         if (!node.promotable()) {
             return Optional.empty();
         }
         if (look.delayed()) {
-            return Optional.of("applies WAL late, or its replay is paused");
+            return Optional.of("applies WAL with a delay, or its replay is paused");
         }
         if (!look.collations().equals(primary.collations())) {
             return Optional.of(
-                    "sorts text by other libraries (%s) than %s (%s), which damages indexes"
+                    "has different collation library versions (%s) than %s (%s), which can corrupt indexes"
                             .formatted(
                                     look.collations(), topology.primary(), primary.collations()));
         }
         long behind = primary.replayed().bytes() - look.replayed().bytes();
         return behind > MOST_BEHIND
                 ? Optional.of(
-                        "is " + (behind >> 20) + " MB behind; ask again once it has caught up")
+                        "is " + (behind >> 20) + " MB behind; try again once it has caught up")
                 : Optional.empty();
     }
 
@@ -191,7 +193,7 @@ public record SiteChecks(
                         SiteTake.LOST,
                         true,
                         servedLast
-                                ? "if site %s has served meanwhile, what it acknowledged; it is kept aside there"
+                                ? "any commits that site %s has acknowledged, if it was active in the meantime; they are saved at that site"
                                         .formatted(sight.sites().other())
                                 : lost()));
     }
@@ -206,12 +208,12 @@ public record SiteChecks(
                 .max(Comparator.naturalOrder())
                 .map(
                         until ->
-                                "what site %s acknowledged after %s; how much that is, only its nodes know"
+                                "the commits that site %s acknowledged after %s; the amount can be determined only on its nodes"
                                         .formatted(
                                                 sight.sites().other(),
                                                 until.truncatedTo(ChronoUnit.SECONDS)))
                 .orElse(
-                        "not known, and maybe much: no node here has a heartbeat of site "
+                        "unknown, and possibly a lot of data: no node at this site has a heartbeat from site "
                                 + sight.sites().other());
     }
 
@@ -227,7 +229,7 @@ public record SiteChecks(
                     name,
                     false,
                     String.join(", ", writing)
-                            + " answers and takes writes: leave --force out, or stop it first");
+                            + " is running and accepts writes; omit --force, or stop it first");
         }
         String silent =
                 sight.spec().farNodes().stream()
@@ -241,16 +243,16 @@ public record SiteChecks(
             return new Check(
                     name,
                     true,
-                    "none of its nodes takes writes now; keep it so until this is done");
+                    "none of its nodes accepts writes now; make sure that none does until this command has finished");
         }
         return new Check(
                 name,
                 force.fenced(),
-                "no word from "
+                "no response from "
                         + silent
                         + (force.fenced()
-                                ? "; off on your word"
-                                : ", and a cut link looks the same: make sure that they are off, or cut from all clients, then say --fenced"));
+                                ? "; --fenced confirms that they are powered off or isolated"
+                                : ", but only the link may be down; make sure that they are powered off or isolated from all clients, then add --fenced"));
     }
 
     private Check ownNodes() {
@@ -258,8 +260,8 @@ public record SiteChecks(
                 "nodes",
                 !sight.home().isEmpty(),
                 sight.home().isEmpty()
-                        ? "no node of this site answers; start them"
-                        : "this site goes on with the data that it has");
+                        ? "no node of this site responds; start them"
+                        : "this site continues with the data that it has");
     }
 
     private Check candidates() {
@@ -270,8 +272,8 @@ public record SiteChecks(
                     "standbys",
                     false,
                     there.isEmpty()
-                            ? "no promotable standby of this site answers; start them"
-                            : "only %s answers, and commits would wait for a second one: start that, or apply durability.whenShort: degrade"
+                            ? "no promotable standby of this site responds; start them"
+                            : "only %s responds, and commits would wait for a second standby; start one, or apply durability.whenShort: degrade"
                                     .formatted(String.join(", ", there)));
         }
         String missing =
@@ -282,10 +284,12 @@ public record SiteChecks(
         return new Check(
                 "standbys",
                 true,
-                "the furthest of "
+                "the standby with the most WAL among "
                         + String.join(", ", there)
-                        + " is promoted"
-                        + (missing.isEmpty() ? "" : "; not asked, and may have more: " + missing));
+                        + " will be promoted"
+                        + (missing.isEmpty()
+                                ? ""
+                                : "; not considered, although they may have more WAL: " + missing));
     }
 
     /**
@@ -301,7 +305,7 @@ public record SiteChecks(
                         + sight.sites().here()
                         + ": "
                         + (hold != null && persons
-                                ? hold.told() + "; pgbaton release there"
+                                ? hold.told() + "; run pgbaton release at that site"
                                 : "none"));
     }
 

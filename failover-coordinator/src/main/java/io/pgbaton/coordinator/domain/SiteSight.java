@@ -41,7 +41,7 @@ public record SiteSight(
     }
 
     public Sites sites() {
-        return Objects.requireNonNull(spec.sites(), "a cluster with sites");
+        return Objects.requireNonNull(spec.sites(), "the cluster file declares no sites");
     }
 
     public Optional<NodeLook> of(String node) {

@@ -9,30 +9,31 @@ import org.jspecify.annotations.Nullable;
  * docs/refusals.md.
  */
 public enum Veto {
-    ON_HOLD("the cluster is held", "pgbaton release"),
+    ON_HOLD("the cluster is on hold", "pgbaton release"),
     NOT_AUTOMATIC("failover.mode is not automatic", "pgbaton failover --force --reason TEXT"),
     FLEET_BUDGET(
-            "as many clusters as the fleet's budget allows were failed over just now: it may be our"
-                    + " network",
+            "the cluster is on hold because the fleet budget for failovers is used up, which may indicate a"
+                    + " network problem",
             "pgbaton failover --force --reason TEXT"),
     TOO_FEW_REVOKED(
-            "too few voters could be revoked to prove that no acknowledged commit is missed"),
+            "too few voters could be revoked to prove that no acknowledged commit would be lost"),
     TOO_FEW_REACHABLE(
-            "too few voters are reachable to prove that no acknowledged commit is missed"),
+            "too few voters are reachable to prove that no acknowledged commit would be lost"),
     MONITOR_BLIND(
-            "the monitor's role may not read whether its voters still hear it",
+            "the monitor role lacks the privilege to see whether the voters still stream from the primary",
             "pgbaton failover --force --reason TEXT"),
-    MAY_LOSE_COMMITS("commits did not wait for a standby (n = 0), and too many may be missing"),
-    NO_CANDIDATE("no node may be promoted"),
-    BEST_NOT_PROMOTABLE("the most advanced node may not be promoted"),
+    MAY_LOSE_COMMITS(
+            "replication was asynchronous (n = 0), and a failover could lose too many commits"),
+    NO_CANDIDATE("no standby is eligible for promotion"),
+    BEST_NOT_PROMOTABLE("the standby with the most WAL cannot be promoted"),
     CANDIDATE_LOST("the chosen candidate cannot be reached"),
-    NOT_ADOPTABLE("the cluster cannot be taken over as it is"),
+    NOT_ADOPTABLE("the cluster cannot be adopted in its current state"),
     ETCD_BEHIND(
-            "etcd has lost what the nodes have on record: if the primary dies, nobody takes over"),
-    SITE_WAITS("the other site may serve, and cannot be asked"),
+            "etcd has lost data that the nodes have on record, so there is no failover if the primary dies"),
+    SITE_WAITS("the other site is unreachable, and may be the active one"),
     SWITCHOVER_REFUSED("the switchover cannot begin"),
-    FAILOVER_REFUSED("the failover that was ordered cannot begin"),
-    SWITCHOVER_GIVEN_UP("the switchover was given up");
+    FAILOVER_REFUSED("the forced failover cannot begin"),
+    SWITCHOVER_GIVEN_UP("the switchover was aborted");
 
     private final String text;
     private final @Nullable String command;

@@ -52,13 +52,13 @@ record VoterEvidence(
             NodeState.Receiver receiver = state.get().receiver();
             if (hidden(receiver)) {
                 unread.add(voter);
-                lines.add(voter + ": has a receiver that the monitor may not read");
+                lines.add(voter + ": the monitor role cannot read its walreceiver status");
             } else if (!state.get().inRecovery() || receiver == null || !hears(receiver)) {
                 cutOff.add(voter);
-                lines.add(voter + ": cut off");
+                lines.add(voter + ": disconnected");
             } else if (fromPrimary(spec, topology, voter, receiver)) {
                 vouching.add(voter);
-                lines.add(voter + ": streams");
+                lines.add(voter + ": streaming");
             } else {
                 // An address that is not in the cluster file may be another name of the primary.
                 Optional<String> other = declared(spec, receiver);
@@ -111,7 +111,7 @@ record VoterEvidence(
 
     private static String sender(NodeState.Receiver receiver) {
         return receiver.senderHost() == null
-                ? "an address that the monitor may not read"
+                ? "an address that the monitor role cannot read"
                 : receiver.senderHost() + ":" + receiver.senderPort();
     }
 

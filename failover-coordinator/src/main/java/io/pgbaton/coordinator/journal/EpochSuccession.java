@@ -116,7 +116,7 @@ public final class EpochSuccession {
             @Nullable Journal open, Journal next, Collection<String> nodes, List<Change<?>> also) {
         if (next.epoch().compareTo(records.newest()) <= 0) {
             throw new IllegalStateException(
-                    "epoch " + next.epoch() + " is not above all on record");
+                    "epoch " + next.epoch() + " is not higher than all recorded epochs");
         }
         if (open != null && open.phase().next().contains(RecoveryPhase.ABANDONED)) {
             return succeed(open, next, open.promotedHere(nodes), also);

@@ -164,7 +164,9 @@ final class FencedKeys {
                 return;
             }
             throw new StepGuard.LeadershipLost(
-                    "etcd refused " + changes[0].key().path() + ": decided elsewhere meanwhile");
+                    "etcd rejected the write to "
+                            + changes[0].key().path()
+                            + ": the decider or one of the keys has changed in the meantime");
         }
     }
 

@@ -235,7 +235,7 @@ public final class JournalBook {
     public void restored(Topology topology, Restoration order, Collection<String> without) {
         Restoration done =
                 order.done(
-                        "%s takes the writes in epoch %s"
+                        "%s is the primary in epoch %s"
                                 .formatted(topology.primary(), topology.epoch()),
                         topology.since());
         adopt(topology, without, List.of(change(Key.restoration(cluster), done)));
@@ -310,7 +310,7 @@ public final class JournalBook {
                 .ifPresent(
                         stands -> {
                             throw new IllegalStateException(
-                                    "epoch %s: %s after %s"
+                                    "epoch %s: phase %s cannot follow %s"
                                             .formatted(journal.epoch(), journal.phase(), stands));
                         });
         return change(Key.recovery(cluster), journal);

@@ -102,7 +102,7 @@ final class ForcedFailovers {
                         .map(SwitchoverReport.Check::detail)
                         .toList();
         if (!alive.isEmpty()) {
-            LOG.warnf("failover withdrawn cause=%s", alive);
+            LOG.warnf("forced failover withdrawn cause=%s", alive);
             book.requests().answer(order.withdrawn(String.join("; ", alive)));
         }
     }
@@ -127,7 +127,7 @@ final class ForcedFailovers {
             Evidence evidence,
             @Nullable Journal open) {
         if (order.expired(now())) {
-            refuse(order, topology, "nobody decided when it was asked for", null);
+            refuse(order, topology, "the request expired before a decider picked it up", null);
             return Optional.empty();
         }
         FailoverReport found = preflight(topology, judgement, evidence, open).report(order);
@@ -136,17 +136,18 @@ final class ForcedFailovers {
             return Optional.empty();
         }
         if (!found.objections().isEmpty()) {
-            refuse(order, topology, "what no order can relax stands against it", found);
+            refuse(order, topology, "a pre-flight check that cannot be overridden failed", found);
             return Optional.empty();
         }
         LOG.warnf(
-                "failover ordered from=%s to=%s order=%s", found.from(), found.to(), order.told());
+                "starting forced failover from=%s to=%s request=%s",
+                found.from(), found.to(), order.told());
         return Optional.of(new Recovery(context, book).ordered(order, found, open));
     }
 
     private void refuse(
             FailoverRequest order, Topology topology, String why, @Nullable FailoverReport found) {
-        LOG.warnf("failover refused cause=%s report=%s", why, found);
+        LOG.warnf("forced failover refused cause=%s report=%s", why, found);
         book.requests().answer(order.answered(FailoverRequest.State.REFUSED, why, found));
         context.tellRefused(
                 topology.epoch(),

@@ -84,7 +84,7 @@ public final class PolicySwitchovers {
             refusals.tell(
                     topology.epoch(),
                     Veto.SWITCHOVER_REFUSED,
-                    "%s (%s), and the cluster file asks for a switchover then, but %s"
+                    "%s (%s); the cluster file specifies a switchover in this case, but it is blocked: %s"
                             .formatted(judged, judgement.reason(), objection.get().text()),
                     objection.get().details());
             return;
@@ -155,12 +155,12 @@ public final class PolicySwitchovers {
         String why = last.reason() == null ? "" : ": " + last.reason();
         return Optional.of(
                 new Objection(
-                        "the last one ended as "
+                        "the last switchover by policy ended as "
                                 + last.state().name().toLowerCase(Locale.ROOT).replace('_', '-')
                                 + why
                                 + "; the next one may begin "
                                 + rest.toSeconds()
-                                + " s after it was asked for",
+                                + " s after that one was requested",
                         report == null ? Map.of() : SwitchoverReport.details(report.objections())));
     }
 

@@ -99,7 +99,9 @@ public final class Restorations {
                                         ScramSecret.USUAL)
                                 .text());
             } catch (UnusablePasswordFile e) {
-                LOG.infof("password not known role=%s reason=%s", role.user(), e.getMessage());
+                LOG.infof(
+                        "cannot read the role's password file role=%s reason=%s",
+                        role.user(), e.getMessage());
             }
         }
         book.requests().roleSecrets(new RoleSecrets(order.id(), secrets));
@@ -171,7 +173,7 @@ public final class Restorations {
 
     private void say(Restoration order, String waits) {
         if (!waits.equals(order.answer())) {
-            LOG.infof("restoration order=%s %s", order.id(), waits);
+            LOG.infof("in-place restore request=%s %s", order.id(), waits);
             book.requests().answer(order.saying(waits));
         }
     }
@@ -209,7 +211,9 @@ public final class Restorations {
                 troubles.remove(node.name());
                 Alert.ofNode(context, node.name(), ALERT).clear();
             }
-            waits.add(node.name() + (its == null ? " is to be restarted" : " " + its.doing()));
+            waits.add(
+                    node.name()
+                            + (its == null ? " is waiting for its restart" : " " + its.doing()));
         }
         return String.join("; ", waits);
     }
@@ -224,7 +228,7 @@ public final class Restorations {
                         () -> {
                             Optional<String> trouble = context.restart().run(node);
                             LOG.infof(
-                                    "restarted to be restored node=%s trouble=%s",
+                                    "node restart for in-place restore ended node=%s error=%s",
                                     node.name(), trouble.orElse("none"));
                             trouble.ifPresent(why -> troubles.put(node.name(), why));
                         });
@@ -234,7 +238,7 @@ public final class Restorations {
         Alert.ofNode(context, node, ALERT)
                 .open(
                         "critical",
-                        "%s is to get restored data (%s): stop its PostgreSQL, run pgbaton node prepare --node %1$s --data FOLDER there, start it"
+                        "%s must be restarted for the in-place restore (%s): on that host, stop PostgreSQL, run pgbaton node prepare --node %1$s --data FOLDER, and start PostgreSQL"
                                 .formatted(node, why));
     }
 }

@@ -56,7 +56,7 @@ public final class SwitchoverAnswers {
             return true;
         }
         if (!report.objections().isEmpty()) {
-            refuse(request, epoch, "the pre-flight report objects", report);
+            refuse(request, epoch, "a pre-flight check failed", report);
             return true;
         }
         return false;

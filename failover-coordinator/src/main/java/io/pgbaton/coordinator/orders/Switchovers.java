@@ -69,7 +69,9 @@ final class Switchovers {
 
     /** Refuses any due switchover request, because a journal is open. */
     void refuseDuring(Journal open) {
-        refuse(open.epoch(), "a recovery to epoch " + open.epoch() + " is under way");
+        refuse(
+                open.epoch(),
+                "a failover or switchover to epoch " + open.epoch() + " is in progress");
     }
 
     /** Refuses any due switchover request with the given reason. */
@@ -146,7 +148,10 @@ final class Switchovers {
             throws NodeException {
         if (wait == null && request.expired(now())) {
             answers.refuse(
-                    request, topology.epoch(), "nobody decided when its time had come", null);
+                    request,
+                    topology.epoch(),
+                    "the request expired before a decider picked it up",
+                    null);
             return Optional.empty();
         }
         Optional<String> bound = book.requests().majorUpgrade().flatMap(MajorUpgrade::binds);
@@ -195,7 +200,7 @@ final class Switchovers {
                 return Optional.empty();
             }
             LOG.infof(
-                    "switchover from=%s to=%s author=%s",
+                    "starting switchover from=%s to=%s author=%s",
                     report.from(), report.to(), request.author());
             return Optional.of(
                     new Switchover(context, book, pauses).begin(request, report, drain.get()));

@@ -238,12 +238,12 @@ public final class ReadinessWatch {
     private Defect shut(String node, NodeException e) {
         String user = context.spec().credentials().control().user();
         return Defect.stuck(
-                node, "does not let %s in: %s%s".formatted(user, e.getMessage(), cure(e)));
+                node, "role %s cannot log in: %s%s".formatted(user, e.getMessage(), cure(e)));
     }
 
     private static String cure(NodeException e) {
         return TOO_MANY.equals(e.sqlState())
-                ? "; where max_connections are used up, no more clients get in either: end idle sessions (pg_stat_activity), or raise that limit, and set reserved_connections = 1"
+                ? "; if max_connections is reached, new clients are rejected too: terminate idle sessions (pg_stat_activity) or raise the limit, and set reserved_connections = 1"
                 : "";
     }
 }

@@ -106,7 +106,11 @@ public final class Rehearsal {
         } catch (NodeException e) {
             requireRefusal(e);
             return Optional.of(
-                    refused(node, e, "cannot store a setting, as each failover must", cure(e)));
+                    refused(
+                            node,
+                            e,
+                            "cannot store a setting with ALTER SYSTEM, which every failover needs",
+                            cure(e)));
         }
         // Open as many connections at once as a revocation does.
         try (Session replication = access.replication(node);
@@ -127,8 +131,8 @@ public final class Rehearsal {
                         refused(
                                 node,
                                 e,
-                                "refuses the marker of an epoch",
-                                "see triggers, rules and constraints of the table pgbaton.epoch"));
+                                "rejects the write of the epoch marker",
+                                "check the triggers, rules and constraints of the table pgbaton.epoch"));
             }
         }
         return Optional.empty();
@@ -140,9 +144,9 @@ public final class Rehearsal {
         return refused(
                 node,
                 e,
-                "refuses a statement of each failover",
+                "rejects a statement that every failover needs",
                 FORBIDDEN.equals(e.sqlState())
-                        ? "grant it to " + user + " again"
+                        ? "grant the missing privilege to " + user + " again"
                         : "run the grants again on the primary");
     }
 
@@ -154,10 +158,10 @@ public final class Rehearsal {
     private static String cure(NodeException e) {
         return switch (String.valueOf(e.sqlState())) {
             case "0A000" -> "set allow_alter_system = on in its postgresql.conf, and reload";
-            case DISK_FULL -> "make room on the disk of its data directory";
-            case "F0000" -> "correct its postgresql.auto.conf by hand";
+            case DISK_FULL -> "free space on the disk of its data directory";
+            case "F0000" -> "correct its postgresql.auto.conf manually";
             default ->
-                    "the server's user must be able to write postgresql.auto.conf and its folder";
+                    "the server's operating system user must be able to write postgresql.auto.conf and its directory";
         };
     }
 }

@@ -17,7 +17,7 @@ class KafkaSinkTest {
                         text ->
                                 assertThat(text)
                                         .contains("pgbaton.pools (policy)")
-                                        .doesNotContain("does not answer"));
+                                        .doesNotContain("is unreachable"));
     }
 
     @Test

@@ -55,7 +55,7 @@ class StoreRollbackTest {
                         alert ->
                                 assertThat(alert.value().text())
                                         .startsWith(
-                                                "etcd has lost all that it knew of orders, whose primary"
+                                                "etcd has lost all data for cluster orders, whose primary"
                                                         + " was pg1 in epoch 2"));
     }
 

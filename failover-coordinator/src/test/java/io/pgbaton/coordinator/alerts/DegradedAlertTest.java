@@ -33,7 +33,7 @@ class DegradedAlertTest {
                         opened -> {
                             assertThat(opened.alert()).isEqualTo("degraded");
                             assertThat(opened.severity()).isEqualTo("warning");
-                            assertThat(opened.text()).contains("1 of the 2 standbys");
+                            assertThat(opened.text()).contains("1 of the 2 synchronous standbys");
                         });
     }
 
@@ -53,7 +53,7 @@ class DegradedAlertTest {
                         AlertOpened.class,
                         opened -> {
                             assertThat(opened.severity()).isEqualTo("critical");
-                            assertThat(opened.text()).contains("on pg1 only");
+                            assertThat(opened.text()).contains("only on pg1");
                         });
     }
 

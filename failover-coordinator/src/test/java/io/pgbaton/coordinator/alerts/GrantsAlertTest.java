@@ -37,7 +37,7 @@ class GrantsAlertTest {
                         opened -> {
                             assertThat(opened.alert()).isEqualTo("grants-missing");
                             assertThat(opened.severity()).isEqualTo("critical");
-                            assertThat(opened.text()).contains("on pg2:");
+                            assertThat(opened.text()).contains("on pg2, so");
                         });
     }
 

@@ -41,7 +41,7 @@ class PoolsBehindTest {
         // Then
         assertThat(opened().text())
                 .isEqualTo(
-                        "no pool-configurator leads pool main yet: see whether one runs, and its log");
+                        "no pool-configurator has configured pool main yet; check that one is running, and see its log");
     }
 
     @Test
@@ -55,7 +55,7 @@ class PoolsBehindTest {
         // Then
         assertThat(opened().text())
                 .isEqualTo(
-                        "pool main was last led to pg2:5432, and the primary is pg1: see the log of c1");
+                        "pool main was last routed to pg2:5432, but the primary is pg1; see the log of pool-configurator c1");
     }
 
     @Test

@@ -59,7 +59,8 @@ class StoreBehindTest {
         Refusal refusal = fixture.store.get(Key.refusal("orders")).orElseThrow().value();
         assertThat(refusal.veto()).isEqualTo(Refusal.ETCD_BEHIND);
         assertThat(refusal.reason()).endsWith("pgbaton apply -f FILE --recover orders");
-        assertThat(refusal.nodes()).containsEntry("pg2", "knows epoch 5; etcd's data end at 4");
+        assertThat(refusal.nodes())
+                .containsEntry("pg2", "has a record of epoch 5; etcd's data ends at epoch 4");
     }
 
     @Test

@@ -133,7 +133,7 @@ class UnconfirmedDeathTest {
         // Then
         Refusal refusal = refusal().orElseThrow();
         assertThat(refusal.veto()).isEqualTo("monitor-blind");
-        assertThat(refusal.reason()).contains("pg1", "may not read");
+        assertThat(refusal.reason()).contains("pg1", "lacks the privilege");
         assertThat(refusal.nodes()).containsOnlyKeys("pg2", "pg3");
         assertThat(fixture.told)
                 .hasAtLeastOneElementOfType(AlertOpened.class)

@@ -40,9 +40,10 @@ class VetoesTest {
         // Then
         assertThat(objection.veto()).isEqualTo(Veto.NOT_AUTOMATIC);
         assertThat(objection.text())
-                .isEqualTo("failover.mode is " + mode + ": the role would go from pg1 to pg2");
+                .isEqualTo(
+                        "failover.mode is " + mode + ": pgbaton would fail over from pg1 to pg2");
         assertThat(objection.nodes().get("pg2")).startsWith("would be promoted");
-        assertThat(objection.nodes()).containsEntry("pg3", "would follow");
+        assertThat(objection.nodes()).containsEntry("pg3", "would follow the new primary");
     }
 
     @Test
@@ -82,7 +83,7 @@ class VetoesTest {
 
         // Then
         assertThat(objection.veto()).isEqualTo(Veto.FLEET_BUDGET);
-        assertThat(objection.text()).contains("3 clusters", "no more than 3 may");
+        assertThat(objection.text()).contains("3 clusters", "the limit is 3");
         assertThat(fixture.book.requests().hold().orElseThrow().kind())
                 .isEqualTo(Hold.Kind.FLEET_BUDGET);
     }

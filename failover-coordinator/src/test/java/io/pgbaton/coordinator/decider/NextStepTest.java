@@ -54,7 +54,8 @@ class NextStepTest {
         fixture.refuses("pg1");
 
         // Then
-        assertThat(givenUp(readopting(), SHORT)).contains("pg1 is lost; another way is legal");
+        assertThat(givenUp(readopting(), SHORT))
+                .contains("pg1 is unreachable or makes no progress; another node can be promoted");
     }
 
     @Test
@@ -70,7 +71,8 @@ class NextStepTest {
     @Test
     void shouldGoOnWithAnOldPrimaryThatAnswersUntilItWasInVainForFiveSeconds() {
         assertThat(givenUp(readopting(), SHORT)).isEmpty();
-        assertThat(givenUp(readopting(), LONG)).contains("pg1 is lost; another way is legal");
+        assertThat(givenUp(readopting(), LONG))
+                .contains("pg1 is unreachable or makes no progress; another node can be promoted");
     }
 
     /**
@@ -99,7 +101,8 @@ class NextStepTest {
         // Then
         assertThat(givenUp(promoting(), SHORT, record(1))).isEmpty();
         assertThat(givenUp(promoting(), LONG, record(1)))
-                .contains("pg2 is lost; those that are left meet its rule");
+                .contains(
+                        "pg2 is unreachable or not promoted; enough of its voters remain to continue without it");
     }
 
     /** A candidate with n = 0 may have acknowledged commits that no other node has. */

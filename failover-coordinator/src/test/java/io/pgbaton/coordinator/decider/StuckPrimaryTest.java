@@ -123,7 +123,7 @@ class StuckPrimaryTest {
                         RecoveryRefused.class,
                         refused -> {
                             assertThat(refused.veto()).isEqualTo("too-few-reachable");
-                            assertThat(refused.reason()).contains("told to reconnect");
+                            assertThat(refused.reason()).contains("made to reconnect");
                             assertThat(refused.nodes()).containsOnlyKeys("pg1", "pg3");
                         });
     }

@@ -31,7 +31,7 @@ class AdviceNobodyTest {
         Advice advice = of(Fixtures.specNeverPromoting(3, "pg2"), seen);
 
         // Then
-        assertThat(advice.text()).isEqualTo("a failover would find nobody to promote");
+        assertThat(advice.text()).isEqualTo("a failover would find no standby to promote");
         assertThat(advice.nodes())
                 .containsEntry("pg2", "has promotable: false")
                 .containsEntry("pg3", "is behind pg2: 0/3000000 < 0/3000001");
@@ -49,10 +49,10 @@ class AdviceNobodyTest {
         Advice advice = of(Fixtures.spec(3), seen);
 
         // Then
-        assertThat(advice.text()).isEqualTo("the role would go from pg1 to pg2");
+        assertThat(advice.text()).isEqualTo("pgbaton would fail over from pg1 to pg2");
         assertThat(advice.nodes())
                 .containsOnlyKeys("pg2", "pg3")
-                .containsEntry("pg3", "would follow");
+                .containsEntry("pg3", "would follow the new primary");
     }
 
     /** The WAL position of a node that is not a voter, or not a standby, is not compared. */

@@ -23,9 +23,9 @@ class AdviceTest {
         Advice advice = Advice.of(spec, topology, topology.rules(), seen.evidence());
 
         // Then
-        assertThat(advice.text()).isEqualTo("the role would go from pg1 to pg3");
+        assertThat(advice.text()).isEqualTo("pgbaton would fail over from pg1 to pg3");
         assertThat(advice.nodes())
-                .containsEntry("pg3", "would be promoted: ends at 0/3000080")
+                .containsEntry("pg3", "would be promoted: its WAL ends at 0/3000080")
                 .containsEntry("pg2", "is behind pg3: 0/3000000 < 0/3000080");
     }
 

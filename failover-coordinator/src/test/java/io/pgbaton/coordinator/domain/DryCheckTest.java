@@ -153,7 +153,7 @@ class DryCheckTest {
                                 Map.of(
                                         "pg2", "has promotable: false",
                                         "pg3", "has promotable: false",
-                                        "pg4", "is no voter")));
+                                        "pg4", "is not a voter")));
     }
 
     /** {@code failover.region: same} restricts only automatic failovers. */

@@ -49,24 +49,24 @@ class EligibilityTest {
         return Stream.of(
                 arguments(file("pg9"), "is not in the cluster file"),
                 arguments(file("pg3"), "has promotable: false"),
-                arguments(
-                        file("pg4"),
-                        "is in region us, not in eu, which failover.region: same asks for"),
+                arguments(file("pg4"), "is in region us, but failover.region: same requires eu"),
                 arguments(file("pg1").after("pg1"), "is the primary"),
-                arguments(file("pg2").insteadOf("pg2"), "was chosen in the epoch that is open"),
-                arguments(file("pg1").votes(PG2_ALONE), "is no voter"),
+                arguments(file("pg2").insteadOf("pg2"), "is the candidate of the open epoch"),
+                arguments(file("pg1").votes(PG2_ALONE), "is not a voter"),
                 arguments(file("pg2").acknowledged(SPEC, PG2_ALONE), "is the only voter"),
                 arguments(Eligibility.anybody("pg5").seen(SEEN), "is unreachable"),
                 arguments(file("pg1").seen(SEEN), "is not a standby"),
                 arguments(
                         file("pg2").follows(SPEC, TOPOLOGY, SEEN),
-                        "does not stream through this epoch's slot"),
+                        "does not stream through this epoch's replication slot"),
                 arguments(file("pg2").near(SEEN, "pg1"), "is not among the primary's walsenders"),
-                arguments(Eligibility.member("pg2", false, false, Set.of()), "is no member"),
+                arguments(
+                        Eligibility.member("pg2", false, false, Set.of()),
+                        "is not a running Patroni member"),
                 arguments(Eligibility.member("pg2", true, false, Set.of()), "has the tag nofail"),
                 arguments(
                         Eligibility.member("pg2", true, true, Set.of("pg3")),
-                        "is no synchronous standby"));
+                        "is not a synchronous standby"));
     }
 
     @ParameterizedTest

@@ -44,7 +44,9 @@ class ExposureAloneTest {
                         refused -> {
                             assertThat(refused.veto()).isEqualTo(Veto.MAY_LOSE_COMMITS);
                             assertThat(refused.nodes())
-                                    .containsEntry("pg1", "answers c, and needs no standby");
+                                    .containsEntry(
+                                            "pg1",
+                                            "still responds to vantage c, and can commit without a standby");
                         });
     }
 

@@ -36,8 +36,8 @@ class FindingsTest {
         assertThat(found.critical()).isTrue();
         assertThat(found.text())
                 .isEqualTo(
-                        "writes wait for a standby of pg1: pg2 refuses connections; pg3 does not"
-                                + " answer; start PostgreSQL on pg2 or pg3");
+                        "writes are blocked waiting for a standby of pg1: pg2 refuses connections; pg3 does not"
+                                + " respond; start PostgreSQL on pg2 or pg3");
     }
 
     @Test
@@ -55,7 +55,7 @@ class FindingsTest {
         Finding found = only(Kind.NO_WRITES, Parts.UNKNOWN, "pg2", "pg3");
 
         // Then
-        assertThat(found.text()).isEqualTo("no write goes through: pg1 answers, and wraparound");
+        assertThat(found.text()).isEqualTo("writes are failing: pg1 responds, but wraparound");
     }
 
     /** Clients use their own roles and tables, so their writes may still succeed. */
@@ -100,7 +100,9 @@ class FindingsTest {
         Finding found = only(Kind.WRITES_UNPROVEN, Parts.UNKNOWN, "pg2", "pg3");
 
         // Then
-        assertThat(found.text()).startsWith("whether clients can write to pg1 is not known");
+        assertThat(found.text())
+                .startsWith(
+                        "the health-monitors cannot write to pg1, so it is unknown whether clients can");
     }
 
     /**
@@ -166,10 +168,10 @@ class FindingsTest {
         assertThat(found)
                 .extracting(Finding::text)
                 .containsExactly(
-                        "the health-monitor of vantage b does not answer at 10.0.0.8:8081: see its"
-                                + " log, and the network between; until then no failover begins",
-                        "no health-monitor runs at vantage c: start one there; until then no"
-                                + " failover begins");
+                        "the health-monitor of vantage b does not respond at 10.0.0.8:8081; check its"
+                                + " log, and the network between it and the coordinators; until then, no failover can start",
+                        "no health-monitor is running at vantage c; start one there; until then, no"
+                                + " failover can start");
     }
 
     @Test
@@ -184,7 +186,7 @@ class FindingsTest {
         // Then
         assertThat(found.subject()).isEqualTo("pg1");
         assertThat(found.critical()).isFalse();
-        assertThat(found.text()).startsWith("from vantage c it looks as if pg1 does not answer");
+        assertThat(found.text()).startsWith("as seen from vantage c, pg1 does not respond");
     }
 
     private Finding only(Kind kind, Parts parts, String... following) {

@@ -51,12 +51,13 @@ class ForceChecksTest {
         assertThat(report.checks())
                 .extracting(Check::name)
                 .containsExactly("primary", "hold", "journal", "candidate", "voters");
-        assertThat(detail("primary")).startsWith("pg1 is dead: refused twice by [a, b, c]");
+        assertThat(detail("primary"))
+                .startsWith("pg1 is dead: connection refused twice at vantages [a, b, c]");
         assertThat(detail("hold")).isEqualTo("none");
-        assertThat(detail("journal")).isEqualTo("no recovery is open");
-        assertThat(detail("candidate")).isEqualTo("pg2 ends at 0/3000000");
+        assertThat(detail("journal")).isEqualTo("no failover or switchover is in progress");
+        assertThat(detail("candidate")).isEqualTo("pg2 has WAL up to 0/3000000");
         assertThat(detail("voters"))
-                .isEqualTo("enough are reachable: nothing that was acknowledged is lost");
+                .isEqualTo("enough are reachable: no acknowledged commit will be lost");
         assertThat(report.seenBytes()).isZero();
     }
 
@@ -68,8 +69,10 @@ class ForceChecksTest {
 
         // When, Then
         assertThat(report().objections()).isEmpty();
-        assertThat(detail("voters")).isEqualTo("without pg3, which may have what nobody else has");
-        assertThat(detail("down pg1")).isEqualTo("a majority of vantages is refused");
+        assertThat(detail("voters"))
+                .isEqualTo(
+                        "proceeding without pg3, which may have the only copy of acknowledged commits");
+        assertThat(detail("down pg1")).isEqualTo("refuses connections from a majority of vantages");
         assertThat(detail("accepted")).isEqualTo("by ann");
         assertThat(report().mostBytes()).isNull();
     }
@@ -81,7 +84,8 @@ class ForceChecksTest {
         order = FailoverRequest.look("1", "ann", "it burns", null, true, Fixtures.NOW);
 
         // When, Then
-        assertThat(detail("down pg1")).isEqualTo("is silent; off on the word of ann");
+        assertThat(detail("down pg1"))
+                .isEqualTo("does not respond, and is powered off or isolated according to ann");
         assertThat(report().checks())
                 .filteredOn(ForcePreflight::restsOnDeath)
                 .extracting(Check::name)
@@ -112,7 +116,7 @@ class ForceChecksTest {
         open = begun();
 
         // When, Then
-        assertThat(detail("journal")).isEqualTo("epoch 4 is in REVOKING and continues");
+        assertThat(detail("journal")).isEqualTo("epoch 4 is in phase REVOKING and continues");
         assertThat(report().objections()).isEmpty();
     }
 
@@ -123,7 +127,7 @@ class ForceChecksTest {
 
         // When, Then
         assertThat(detail("journal"))
-                .isEqualTo("epoch 4 is in READOPTING and is abandoned for a new one");
+                .isEqualTo("epoch 4 is in phase READOPTING and will be abandoned for a new one");
     }
 
     /**

@@ -97,7 +97,7 @@ class ForcePreflightTest {
         fenced = true;
 
         // Then
-        assertThat(objection("down pg1")).contains("still answers vantage c");
+        assertThat(objection("down pg1")).contains("still responds to vantage c");
     }
 
     @Test
@@ -108,7 +108,7 @@ class ForcePreflightTest {
         fenced = true;
 
         // Then
-        assertThat(objection("down pg1")).contains("a voter still streams from it");
+        assertThat(objection("down pg1")).contains("a voter still streams from pg1");
     }
 
     @Test
@@ -142,7 +142,7 @@ class ForcePreflightTest {
         accepted = List.of();
 
         // Then
-        assertThat(objection("accepted")).contains("pg3 went missing");
+        assertThat(objection("accepted")).contains("pg3 became unreachable");
     }
 
     @Test

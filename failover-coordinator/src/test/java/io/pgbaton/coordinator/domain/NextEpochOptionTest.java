@@ -37,8 +37,10 @@ class NextEpochOptionTest {
         seen.cutOff("pg3");
 
         // Then
-        assertThat(of(RULE, RecoveryPhase.PROMOTING)).hasValueSatisfying(says("pg2 is lost"));
-        assertThat(of(RULE, RecoveryPhase.SEALING)).hasValueSatisfying(says("pg2 is lost"));
+        assertThat(of(RULE, RecoveryPhase.PROMOTING))
+                .hasValueSatisfying(says("pg2 is unreachable or not promoted"));
+        assertThat(of(RULE, RecoveryPhase.SEALING))
+                .hasValueSatisfying(says("pg2 is unreachable or not promoted"));
     }
 
     /** H7: the candidate was killed in mid-promotion, and is writable on the old timeline. */
@@ -50,7 +52,7 @@ class NextEpochOptionTest {
 
         // Then
         assertThat(of(RULE, RecoveryPhase.PROMOTING))
-                .hasValueSatisfying(says("pg2 was killed in mid-promotion"));
+                .hasValueSatisfying(says("pg2 was killed during its promotion"));
     }
 
     /**
@@ -64,7 +66,8 @@ class NextEpochOptionTest {
         seen.state("pg2", onTheNewTimeline(true), "a", "b", "c");
 
         // Then
-        assertThat(of(RULE, RecoveryPhase.SEALING)).hasValueSatisfying(says("pg2 is lost"));
+        assertThat(of(RULE, RecoveryPhase.SEALING))
+                .hasValueSatisfying(says("pg2 is unreachable or not promoted"));
     }
 
     @Test
@@ -84,7 +87,7 @@ class NextEpochOptionTest {
         seen.state("pg2", onTheNewTimeline(false), "a", "b", "c");
 
         // Then
-        assertThat(of(RULE, RecoveryPhase.SEALING)).hasValueSatisfying(says("pg2 waits"));
+        assertThat(of(RULE, RecoveryPhase.SEALING)).hasValueSatisfying(says("pg2 is waiting"));
         assertThat(of(RULE, RecoveryPhase.PROMOTING)).isEmpty();
     }
 
@@ -117,7 +120,9 @@ class NextEpochOptionTest {
         // Then
         assertThat(withoutOldPrimary).isEmpty();
         assertThat(back(rule, RecoveryPhase.SEALING))
-                .hasValueSatisfying(says("nobody can follow pg2, so pg1 takes the writes back"));
+                .hasValueSatisfying(
+                        says(
+                                "no standby can replicate from pg2, so pg1 is reinstated as the primary"));
         assertThat(back(rule, RecoveryPhase.PROMOTING)).isEmpty();
     }
 

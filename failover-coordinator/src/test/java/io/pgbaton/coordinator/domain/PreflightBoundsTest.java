@@ -41,7 +41,7 @@ class PreflightBoundsTest {
                 .containsExactly(
                         passed("hold", "none"),
                         passed("primary", "pg1 is healthy: answers"),
-                        passed("candidate", "pg2 streams, 7 bytes behind, 5 to replay"),
+                        passed("candidate", "pg2 is streaming, 7 bytes behind, 5 bytes to replay"),
                         passed("rule", "ANY 1 (\"pg2\", \"pg3\")"),
                         passed("voters", "enough are reachable"));
     }
@@ -66,7 +66,7 @@ class PreflightBoundsTest {
         standby("pg2", "streaming", RECEIVED + 99, 170011);
 
         // When, Then
-        assertThat(report("pg2").checks().get(2).detail()).endsWith("0 to replay");
+        assertThat(report("pg2").checks().get(2).detail()).endsWith("0 bytes to replay");
     }
 
     @ParameterizedTest
@@ -132,13 +132,14 @@ class PreflightBoundsTest {
         // Then
         assertThat(report.to()).isNull();
         assertThat(report.checks().get(2).detail())
-                .isEqualTo("pg2 does not stream through this epoch's slot; pg3 is unreachable");
+                .isEqualTo(
+                        "pg2 does not stream through this epoch's replication slot; pg3 is unreachable");
     }
 
     @ParameterizedTest
     @CsvSource({
         "true, true, answers",
-        "false, true, cannot hold its clients back: they are disconnected"
+        "false, true, 'cannot queue its clients, so they will be disconnected'"
     })
     void shouldTellWhetherAPoolWillPause(boolean credentials, boolean passed, String detail) {
         // Given

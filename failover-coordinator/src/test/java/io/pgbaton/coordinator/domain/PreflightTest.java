@@ -107,7 +107,7 @@ class PreflightTest {
         // When, Then
         assertThat(objection("candidate", "pg1")).contains("is the primary");
         assertThat(objection("candidate", "pg3")).contains("promotable: false");
-        assertThat(objection("candidate", "pg4")).contains("no voter");
+        assertThat(objection("candidate", "pg4")).contains("not a voter");
         assertThat(objection("candidate", "pg9")).contains("not in the cluster file");
     }
 
@@ -117,7 +117,7 @@ class PreflightTest {
         standbys.put("pg2", standby(0, "pgbaton_2_pg2", false));
 
         // When, Then
-        assertThat(objection("candidate", "pg2")).contains("this epoch's slot");
+        assertThat(objection("candidate", "pg2")).contains("this epoch's replication slot");
     }
 
     @Test
@@ -252,7 +252,7 @@ class PreflightTest {
         assertThat(report.checks())
                 .filteredOn(check -> check.name().equals("pool rw"))
                 .singleElement()
-                .matches(check -> check.detail().contains("not seen"));
+                .matches(check -> check.detail().contains("not observed"));
     }
 
     /**
@@ -304,7 +304,7 @@ class PreflightTest {
                         check ->
                                 check.detail()
                                         .equals(
-                                                "pg3: whether it lets pg2 follow; if nobody can follow, pg1 takes the writes back after some 12 s"));
+                                                "pg3: whether it lets pg2 follow; if no standby can replicate from it, pg1 is reinstated as the primary after about 12 s"));
         assertThat(report("pg2").hasUnknown()).isFalse();
     }
 

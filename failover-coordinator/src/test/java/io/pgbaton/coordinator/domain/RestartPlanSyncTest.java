@@ -126,7 +126,7 @@ class RestartPlanSyncTest {
 
         // When, Then
         assertThat(plan().notWhole())
-                .hasValueSatisfying(why -> assertThat(why).startsWith("the rule is"));
+                .hasValueSatisfying(why -> assertThat(why).startsWith("the quorum rule is"));
         assertThat(notInSync()).isEmpty();
     }
 
@@ -142,7 +142,7 @@ class RestartPlanSyncTest {
 
         // Then
         assertThat(plan().notBack(stop))
-                .contains("pg2 still waits for a restart for [max_connections]");
+                .contains("pg2 still has a pending restart for [max_connections]");
 
         // When
         senders();

@@ -88,7 +88,7 @@ class RestartPlanTest {
 
         // Then
         assertThat(plan().notBack(stop))
-                .contains("pg2 still waits for a restart for [max_connections]");
+                .contains("pg2 still has a pending restart for [max_connections]");
 
         // When
         seen.state("pg2", NodeStates.following("pg2", "0/3000000", "shared_buffers"), "a");

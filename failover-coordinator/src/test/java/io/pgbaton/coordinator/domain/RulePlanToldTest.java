@@ -16,7 +16,7 @@ class RulePlanToldTest {
         String told = RulePlan.told(Fixtures.rule(3, "pg1", 1, "pg2"), both);
 
         // Then
-        assertThat(told).isEqualTo("rule changed to ANY 1 (\"pg2\", \"pg3\"): added pg3");
+        assertThat(told).isEqualTo("quorum rule changed to ANY 1 (\"pg2\", \"pg3\"): added pg3");
     }
 
     @Test
@@ -28,7 +28,7 @@ class RulePlanToldTest {
                         Fixtures.rule(3, "pg1", 1, "pg2"));
 
         // Then
-        assertThat(told).isEqualTo("rule changed to ANY 1 (\"pg2\"): dropped pg3, pg4");
+        assertThat(told).isEqualTo("quorum rule changed to ANY 1 (\"pg2\"): dropped pg3, pg4");
     }
 
     @Test
@@ -37,7 +37,8 @@ class RulePlanToldTest {
         String told = RulePlan.told(both, Fixtures.rule(3, "pg1", 2, "pg2", "pg3"));
 
         // Then
-        assertThat(told).isEqualTo("rule changed to ANY 2 (\"pg2\", \"pg3\"): n from 1 to 2");
+        assertThat(told)
+                .isEqualTo("quorum rule changed to ANY 2 (\"pg2\", \"pg3\"): n from 1 to 2");
     }
 
     @Test
@@ -46,11 +47,12 @@ class RulePlanToldTest {
         String told = RulePlan.told(both, Fixtures.rule(3, "pg1", 0, "pg2", "pg3"));
 
         // Then
-        assertThat(told).isEqualTo("rule changed to n = 0 of [pg2, pg3]: n from 1 to 0");
+        assertThat(told).isEqualTo("quorum rule changed to n = 0 of [pg2, pg3]: n from 1 to 0");
     }
 
     @Test
     void shouldTellOnlyTheNamesWhereTheRuleIsTheSame() {
-        assertThat(RulePlan.told(both, both)).isEqualTo("rule changed to ANY 1 (\"pg2\", \"pg3\")");
+        assertThat(RulePlan.told(both, both))
+                .isEqualTo("quorum rule changed to ANY 1 (\"pg2\", \"pg3\")");
     }
 }

@@ -44,7 +44,7 @@ class SignsOfLifeTest {
         EvidenceBuilder seen = new EvidenceBuilder().silent("pg1", 9000, "a").answered("pg1", "b");
 
         // When, Then
-        assertThat(of(seen).of("pg1")).contains("it still answers vantage b");
+        assertThat(of(seen).of("pg1")).contains("pg1 still responds to vantage b");
     }
 
     /**
@@ -56,7 +56,7 @@ class SignsOfLifeTest {
         EvidenceBuilder seen = new EvidenceBuilder().streaming("pg2");
 
         // When, Then
-        assertThat(of(seen).of("pg1")).contains("a voter still streams from it");
+        assertThat(of(seen).of("pg1")).contains("a voter still streams from pg1");
         assertThat(of(seen).of("pg3")).isEmpty();
     }
 

@@ -25,7 +25,7 @@ class SiteChecksTest {
         assertThat(objections(forced(b.refusing("pg1", "pg2"), false)))
                 .singleElement()
                 .asString()
-                .contains("no word from pg3", "--fenced");
+                .contains("no response from pg3", "--fenced");
         assertThat(objections(forced(b, true))).isEmpty();
         assertThat(objections(forced(b.refusing("pg3"), false))).isEmpty();
     }
@@ -35,7 +35,7 @@ class SiteChecksTest {
         assertThat(objections(forced(b.primary("pg2", 6), true)))
                 .singleElement()
                 .asString()
-                .contains("pg2 answers and takes writes");
+                .contains("pg2 is running and accepts writes");
     }
 
     @Test
@@ -43,7 +43,7 @@ class SiteChecksTest {
         assertThat(objections(forced(new Sights("b", "").standby("pg4", 5, "pg1", 0), true)))
                 .singleElement()
                 .asString()
-                .contains("only pg4 answers");
+                .contains("only pg4 responds");
     }
 
     @Test
@@ -65,7 +65,7 @@ class SiteChecksTest {
         SiteReport report = report(returning, null);
 
         // Then
-        assertThat(forced(returning, true).getLast().detail()).startsWith("not known");
+        assertThat(forced(returning, true).getLast().detail()).startsWith("unknown");
         assertThat(report.told(Sights.NOON))
                 .endsWith("until when its data are complete is not known.");
         assertThat(SiteReports.behind(report, returning.now().spec(), AT_A)).hasSize(2);
@@ -102,7 +102,7 @@ class SiteChecksTest {
                         objections(
                                 checks(b.standby("pg5", 4, "pg1", 0))
                                         .taking(Readiness.GOOD, List.of())))
-                .containsExactly("pg5 does not follow pg1");
+                .containsExactly("pg5 does not stream from pg1");
     }
 
     @Test

@@ -63,7 +63,7 @@ class JournalBookTest {
         // Then
         assertThatExceptionOfType(IllegalStateException.class)
                 .isThrownBy(() -> book.write(revoking.choosing(candidate(), Map.of())))
-                .withMessageContaining("PROMOTING after READOPTING");
+                .withMessageContaining("PROMOTING cannot follow READOPTING");
     }
 
     @Test

@@ -129,7 +129,7 @@ class JournalCommitTest {
         // When, Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
                 .isThrownBy(fixture::begin)
-                .withMessageContaining("decided elsewhere");
+                .withMessageContaining("has changed in the meantime");
         assertThat(store.applied()).isZero();
     }
 

@@ -130,7 +130,7 @@ class ForcedFailoversTest {
 
         // Then
         assertThat(order().state()).isEqualTo(State.WITHDRAWN);
-        assertThat(order().answer()).contains("still answers");
+        assertThat(order().answer()).contains("still responds");
         assertThat(ordered.concern(open)).isFalse();
     }
 

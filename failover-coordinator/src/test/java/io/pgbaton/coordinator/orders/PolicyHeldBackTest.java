@@ -33,7 +33,7 @@ class PolicyHeldBackTest {
 
         // Then
         assertThat(pg1.asked()).isEmpty();
-        assertThat(pg1.refusal().reason()).endsWith("but failover.mode is " + mode);
+        assertThat(pg1.refusal().reason()).endsWith("but it is blocked: failover.mode is " + mode);
         assertThat(pg1.policy.heldBack()).isTrue();
     }
 
@@ -52,8 +52,8 @@ class PolicyHeldBackTest {
         assertThat(pg1.asked()).isEmpty();
         assertThat(pg1.refusal().veto()).isEqualTo("switchover-refused");
         assertThat(pg1.refusal().reason())
-                .startsWith("disk-full (no room), and the cluster file asks for a switchover")
-                .endsWith("but held by ann: racks");
+                .startsWith("disk-full (no room); the cluster file specifies a switchover")
+                .endsWith("but it is blocked: held by ann: racks");
 
         // When
         pg1.fixture.book.requests().hold(null);
@@ -101,7 +101,8 @@ class PolicyHeldBackTest {
 
         // Then
         assertThat(pg1.asked().orElseThrow().over()).isTrue();
-        assertThat(pg1.refusal().reason()).contains("the last one ended as refused: objects");
+        assertThat(pg1.refusal().reason())
+                .contains("the last switchover by policy ended as refused: objects");
         assertThat(pg1.refusal().nodes()).isEqualTo(Map.of("room", "pg2: no space"));
 
         // When

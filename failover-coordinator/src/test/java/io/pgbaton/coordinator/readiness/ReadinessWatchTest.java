@@ -41,7 +41,7 @@ class ReadinessWatchTest {
                         opened -> {
                             assertThat(opened.alert()).isEqualTo("not-ready");
                             assertThat(opened.severity()).isEqualTo("critical");
-                            assertThat(opened.text()).contains("pg1: does not let c in");
+                            assertThat(opened.text()).contains("pg1: role c cannot log in");
                         });
     }
 

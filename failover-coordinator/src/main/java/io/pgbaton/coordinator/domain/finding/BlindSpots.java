@@ -57,10 +57,11 @@ final class BlindSpots {
         String address = parts.monitors().get(vantage);
         String why =
                 address == null
-                        ? "no health-monitor runs at vantage %s: start one there".formatted(vantage)
-                        : "the health-monitor of vantage %s does not answer at %s: see its log, and the network between"
+                        ? "no health-monitor is running at vantage %s; start one there"
+                                .formatted(vantage)
+                        : "the health-monitor of vantage %s does not respond at %s; check its log, and the network between it and the coordinators"
                                 .formatted(vantage, address);
-        return few ? why + "; until then no failover begins" : why;
+        return few ? why + "; until then, no failover can start" : why;
     }
 
     private static Optional<Finding> notSeen(
@@ -91,7 +92,7 @@ final class BlindSpots {
                         Kind.NODE_NOT_SEEN,
                         node,
                         critical,
-                        "from vantage %s it looks as if %s %s; see the network between, and the role %s"
+                        "as seen from vantage %s, %s %s; check the network between them, and the role %s"
                                 .formatted(
                                         String.join(", ", blind.keySet()),
                                         node,

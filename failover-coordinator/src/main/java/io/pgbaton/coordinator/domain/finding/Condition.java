@@ -30,30 +30,30 @@ final class Condition {
                         .filter(sighting -> !sighting.answered())
                         .min(Comparator.comparing(Sighting::age));
         return newest.map(sighting -> words(sighting.seen().outcome(), sighting.seen().detail()))
-                .orElse("was not looked at lately");
+                .orElse("has not been probed recently");
     }
 
     private static String words(ProbeOutcome outcome, @Nullable String detail) {
         String because = detail == null || detail.isBlank() ? "" : " (" + detail.strip() + ")";
         return switch (outcome) {
             case REFUSED -> "refuses connections";
-            case SILENT -> "does not answer";
-            case RESTARTING -> "starts up or shuts down" + because;
-            case REJECTED -> "does not let the health-monitor in" + because;
-            case ANSWERED -> "answers, and does not say how it goes";
+            case SILENT -> "does not respond";
+            case RESTARTING -> "is starting up or shutting down" + because;
+            case REJECTED -> "rejects the health-monitor's login or query" + because;
+            case ANSWERED -> "responds, but does not report its state";
         };
     }
 
     private static String answering(NodeState state, String primary) {
         if (!state.inRecovery()) {
             return StandbyNames.isFenced(state.synchronousStandbyNames())
-                    ? "is fenced, and runs as a primary"
-                    : "runs as a primary";
+                    ? "is running as a fenced primary"
+                    : "is running as a primary";
         }
         NodeState.Receiver receiver = state.receiver();
         return receiver == null
-                ? "runs, and is not connected to " + primary + " (its log says why)"
-                : "runs, and is not connected to %s: %s"
+                ? "is running, but is not connected to " + primary + " (its log says why)"
+                : "is running, but is not connected to %s: %s"
                         .formatted(
                                 primary,
                                 receiver.status().equals("streaming")

@@ -75,11 +75,11 @@ public final class Findings {
                                                 Kind.POOL_SHUT,
                                                 pool,
                                                 !logins.ownOnly(),
-                                                "%s gets to a server through pool %s: %s"
+                                                "%s cannot open new server connections through pool %s: %s"
                                                         .formatted(
                                                                 logins.ownOnly()
-                                                                        ? "the health-monitor no longer, and perhaps nobody new,"
-                                                                        : "nobody new",
+                                                                        ? "the health-monitor, and possibly clients,"
+                                                                        : "clients",
                                                                 pool,
                                                                 logins.detail()))));
         return found;
@@ -107,7 +107,7 @@ public final class Findings {
                     Finding.critical(
                             Kind.CONFIGURATOR_MISSING,
                             pool,
-                            "no pool-configurator runs for pool %s: its clients would not follow the next"
+                            "no pool-configurator is running for pool %s, so its clients would not be rerouted after the next"
                                             .formatted(pool)
                                     + " failover; start one"));
         }
@@ -116,7 +116,7 @@ public final class Findings {
                     Finding.warning(
                             Kind.GATEWAY_MISSING,
                             cluster,
-                            "no gateway runs, so the receivers are told of no alert; start one"));
+                            "no gateway is running, so no alert notifications are sent; start one"));
         }
         if (parts.kafkaTrouble() != null) {
             found.add(Finding.warning(Kind.KAFKA_AWAY, cluster, parts.kafkaTrouble()));
@@ -126,8 +126,8 @@ public final class Findings {
                     Finding.warning(
                             Kind.COORDINATOR_MISSING,
                             cluster,
-                            "only one failover-coordinator runs: if it dies too, nobody replaces a dead"
-                                    + " primary; start another one"));
+                            "only one failover-coordinator is running; if it stops, there is no failover when the primary"
+                                    + " dies. Start another one"));
         }
         found.addAll(storeMembers(parts));
         return found;
@@ -164,11 +164,11 @@ public final class Findings {
                             Kind.ETCD_MEMBER_MISSING,
                             member,
                             last,
-                            "etcd's member %s does not answer%s; start it, or see its log"
+                            "etcd member %s does not respond%s; start it, or see its log"
                                     .formatted(
                                             member,
                                             last
-                                                    ? ": if one more is lost, nothing can be decided"
+                                                    ? ", and losing one more member would cost the quorum and prevent failovers"
                                                     : "")));
         }
         for (String member : parts.storeFilling()) {
@@ -176,7 +176,7 @@ public final class Findings {
                     Finding.warning(
                             Kind.ETCD_FULL,
                             member,
-                            "etcd's member %s has used up most of its space quota, and takes no writes once it is full: run etcdctl compact and etcdctl defrag, or raise --quota-backend-bytes"
+                            "etcd member %s has used most of its space quota, and will reject writes once it is full; run etcdctl compact and etcdctl defrag, or raise --quota-backend-bytes"
                                     .formatted(member)));
         }
         for (String member : parts.storeLearners()) {
@@ -184,7 +184,7 @@ public final class Findings {
                     Finding.warning(
                             Kind.ETCD_LEARNER,
                             member,
-                            "etcd's member %s is a learner and has no vote, so it replaces no other one: run etcdctl member promote"
+                            "etcd member %s is a learner and does not count toward the quorum; run etcdctl member promote"
                                     .formatted(member)));
         }
         return found;

@@ -31,7 +31,7 @@ public record Forecast(
         Parts parts,
         Set<String> following) {
 
-    private static final String NOT_REPLACED = "a dead primary is not replaced";
+    private static final String NOT_REPLACED = "automatic failover is no longer possible";
     private static final String NOBODY = "nobody takes over: ";
 
     /** The predicted result of a failover: which node would become the primary. */
@@ -144,9 +144,7 @@ public record Forecast(
         int left = members - parts.storeMissing().size();
         if (members > 0) {
             losses.add(
-                    loss(
-                            members == 1 ? "etcd" : "one more member of etcd",
-                            left == members / 2 + 1));
+                    loss(members == 1 ? "etcd" : "one more etcd member", left == members / 2 + 1));
         }
         if (parts.coordinators() > 0) {
             losses.add(loss("a failover-coordinator", parts.coordinators() == 1));
@@ -155,7 +153,7 @@ public record Forecast(
     }
 
     private static Outlook.Loss loss(String part, boolean last) {
-        return new Outlook.Loss(part, last, last ? NOT_REPLACED : "nothing changes for clients");
+        return new Outlook.Loss(part, last, last ? NOT_REPLACED : "clients are not affected");
     }
 
     private Outlook.Loss standby(String standby) {
@@ -164,14 +162,14 @@ public record Forecast(
         boolean enough = rule.acknowledgedBy(left);
         left.remove(standby);
         if (!rule.synchronous() || !enough || rule.acknowledgedBy(left)) {
-            return new Outlook.Loss(standby, false, "writes go on");
+            return new Outlook.Loss(standby, false, "writes continue");
         }
         boolean degrades = spec.durability().whenShort() == ClusterSpec.WhenShort.DEGRADE;
         return new Outlook.Loss(
                 standby,
                 true,
                 degrades
-                        ? "writes wait for %d s, and then go on with fewer copies"
+                        ? "writes wait for %d s, and then continue with fewer synchronous standbys"
                                 .formatted(spec.durability().shrinkAfter().toSeconds())
                         : "writes wait until it is back");
     }

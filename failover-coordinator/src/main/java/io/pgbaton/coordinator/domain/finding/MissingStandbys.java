@@ -72,7 +72,7 @@ final class MissingStandbys {
                 Kind.STANDBY_MISSING,
                 node,
                 paused
-                        ? "%s does not stream from %s while its replay is paused; to resume it: select pg_wal_replay_resume()"
+                        ? "%s does not stream from %s while its replay is paused; to resume it, run select pg_wal_replay_resume()"
                                 .formatted(node, primary)
                         : "%s is a delayed standby, and does not stream from %s; see its log and the coordinator's"
                                 .formatted(node, primary));
@@ -110,8 +110,8 @@ final class MissingStandbys {
                             Kind.STANDBY_BEHIND,
                             node,
                             node
-                                    + " receives changes and does not apply them, because somebody paused"
-                                    + " that: select pg_wal_replay_resume()"));
+                                    + " receives WAL but does not apply it, because its replay is paused;"
+                                    + " to resume it, run select pg_wal_replay_resume()"));
         }
         Double lag = state.lagSeconds();
         boolean late =
@@ -125,8 +125,8 @@ final class MissingStandbys {
                                 Kind.STANDBY_BEHIND,
                                 node,
                                 node
-                                        + " applies changes more than 10 s late: a failover may be refused;"
-                                        + " see its disk, its load and its long queries"))
+                                        + " has a replication lag (replay) of more than 10 s, so a failover may be refused;"
+                                        + " check its disk, its load and its long-running queries"))
                 : Optional.empty();
     }
 
@@ -136,7 +136,7 @@ final class MissingStandbys {
      */
     private static String removed(ClusterSpec spec) {
         return spec.engine() == ClusterSpec.Engine.PATRONI
-                ? "; if it was removed for good, apply the cluster file again"
+                ? "; if it was removed permanently, apply the cluster file again"
                 : "";
     }
 

@@ -60,7 +60,7 @@ final class WaitingWrites {
                     Finding.warning(
                             Kind.WRITES_UNPROVEN,
                             spec.name(),
-                            "whether clients can write to %s is not known, since the health-monitors cannot: %s"
+                            "the health-monitors cannot write to %s, so it is unknown whether clients can: %s"
                                     .formatted(topology.primary(), unproven)));
         }
         return Optional.of(
@@ -69,7 +69,7 @@ final class WaitingWrites {
                         spec.name(),
                         ended.containsKey(HeartbeatOutcome.UNANSWERED)
                                 ? waiting(spec, topology, evidence)
-                                : "no write goes through: "
+                                : "writes are failing: "
                                         + why(topology.primary(), ended, without)));
     }
 
@@ -111,9 +111,9 @@ final class WaitingWrites {
             List<Sighting> without) {
         for (Map.Entry<HeartbeatOutcome, NodeObserved.Heartbeat> failed : ended.entrySet()) {
             return switch (failed.getKey()) {
-                case DISK_FULL -> "the disk of " + primary + " is full; make room";
-                case READ_ONLY -> primary + " takes reads only; see default_transaction_read_only";
-                default -> "%s answers, and %s".formatted(primary, detail(failed.getValue()));
+                case DISK_FULL -> "the disk of " + primary + " is full; free some space";
+                case READ_ONLY -> primary + " is read-only; check default_transaction_read_only";
+                default -> "%s responds, but %s".formatted(primary, detail(failed.getValue()));
             };
         }
         return primary + " " + Condition.silent(without);
@@ -143,7 +143,7 @@ final class WaitingWrites {
                             .map(ClusterSpec.Node::name)
                             .filter(node -> !node.equals(primary) && !streaming.contains(node))
                             .toList();
-            return "writes wait for %s of %s: %s; start %s on %s"
+            return "writes are blocked waiting for %s of %s: %s; start %s on %s"
                     .formatted(
                             rule.n() == 1 ? "a standby" : rule.n() + " standbys",
                             primary,
@@ -159,10 +159,10 @@ final class WaitingWrites {
                             String.join(" or ", missing));
         }
         if (state != null && !rule.names().matches(state.synchronousStandbyNames())) {
-            return "writes wait: synchronous_standby_names of %s is %s; pgbaton expects %s"
+            return "writes are blocked: synchronous_standby_names of %s is %s; pgbaton expects %s"
                     .formatted(primary, state.synchronousStandbyNames(), rule.names());
         }
-        return "writes wait: commits on %s do not end although enough standbys stream; see wait_event in its pg_stat_activity, and the standbys' disks"
+        return "writes are blocked: commits on %s hang although enough standbys are streaming; check wait_event in its pg_stat_activity, and the standbys' disks"
                 .formatted(primary);
     }
 }
