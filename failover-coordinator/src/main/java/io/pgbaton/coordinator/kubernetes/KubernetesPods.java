@@ -132,9 +132,9 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
                 }
                 LockSupport.parkNanos(LOOK.toNanos());
             }
-            return Optional.of("no new pod has taken its place");
+            return Optional.of("the deleted pod was not replaced in time");
         } catch (KubernetesClientException e) {
-            return Optional.of("its pod was not deleted: " + message(e));
+            return Optional.of("its pod could not be deleted: " + message(e));
         } catch (IOException e) {
             return Optional.ofNullable(e.getMessage());
         }
@@ -143,10 +143,10 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
     Optional<Pod> pod(String name) throws IOException {
         if (!pods.hasSynced()) {
             throw new IOException(
-                    "Kubernetes does not tell which pods there are in "
+                    "cannot list the pods in namespace "
                             + client.getNamespace()
-                            + "; the coordinators' service account needs get, list, watch, patch and"
-                            + " delete for pods there");
+                            + "; the coordinators' service account needs the permissions get, list, watch, patch and"
+                            + " delete for pods in that namespace");
         }
         return Optional.ofNullable(pods.getStore().getByKey(client.getNamespace() + "/" + name));
     }

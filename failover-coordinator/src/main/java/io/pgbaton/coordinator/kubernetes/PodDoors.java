@@ -65,7 +65,7 @@ public final class PodDoors implements AutoCloseable {
             try {
                 decider.view().ifPresent(this::look);
             } catch (RuntimeException e) {
-                LOG.warnf(e, "pods not labelled cluster=%s", decider.cluster());
+                LOG.warnf(e, "failed to update pod labels cluster=%s", decider.cluster());
                 tell(e.toString());
             }
             LockSupport.parkNanos(EVERY.toNanos());
@@ -121,7 +121,7 @@ public final class PodDoors implements AutoCloseable {
         if (!wanted.equals(has.get())) {
             pods.label(node.node(), wanted);
             LOG.infof(
-                    "pod labelled node=%s role=%s reads=%s why=%s",
+                    "pod labels updated node=%s role=%s reads=%s why=%s",
                     node.node(), wanted.role(), wanted.reads(), node.noReads());
         }
     }

@@ -82,7 +82,7 @@ final class PoolEndpoints {
             if (wanted != pool.pod().withdrawn()) {
                 pods.setWithdrawn(pool.name(), wanted);
                 LOG.infof(
-                        "pool pod labelled pool=%s accepts-clients=%s health=%s",
+                        "pool pod label updated pool=%s accepts-clients=%s health=%s",
                         pool.name(), !wanted, pool.health());
             }
         }
@@ -152,7 +152,9 @@ final class PoolEndpoints {
                 store.get(Key.pool(spec.name(), pool))
                         .ifPresent(found -> applied.put(pool, found.value().epoch()));
             } catch (StoreUnavailable e) {
-                LOG.debugf("epoch of pool not read pool=%s reason=%s", pool, e.getMessage());
+                LOG.debugf(
+                        "failed to read the pool's epoch from etcd pool=%s reason=%s",
+                        pool, e.getMessage());
             }
         }
         return applied.get(pool);

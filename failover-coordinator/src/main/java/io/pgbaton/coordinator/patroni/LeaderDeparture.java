@@ -30,19 +30,20 @@ public record LeaderDeparture(Journal.Kind kind, String reason) {
         String primary = topology.primary();
         PatroniState.Move move = patroni.move();
         if (patroni.leader() != null && !patroni.leader().equals(primary)) {
-            return failover("Patroni gave the lead to " + patroni.leader());
+            return failover("Patroni's new leader is " + patroni.leader());
         }
         if (move != null && !patroni.paused() && move.due(now)) {
             return Optional.of(
                     new LeaderDeparture(
-                            Journal.Kind.SWITCHOVER, "Patroni was asked to move the role"));
+                            Journal.Kind.SWITCHOVER, "a switchover was requested from Patroni"));
         }
         if (judgement.verdict().convicts()) {
             return failover(judgement.verdict().label() + ": " + judgement.reason());
         }
         Optional<NodeState> said = evidence.state(primary);
         if (patroni.leader() == null && said.filter(NodeState::inRecovery).isPresent()) {
-            return failover(primary + " gave the lead back, and nobody has it");
+            return failover(
+                    primary + " is no longer Patroni's leader, and there is no new leader yet");
         }
         boolean promotedAnew =
                 said.filter(state -> !state.inRecovery())
@@ -50,7 +51,7 @@ public record LeaderDeparture(Journal.Kind kind, String reason) {
                         .filter(timeline -> timeline > topology.timeline())
                         .isPresent();
         return promotedAnew
-                ? failover(primary + " was promoted anew by Patroni")
+                ? failover(primary + " was promoted again by Patroni")
                 : Optional.empty();
     }
 

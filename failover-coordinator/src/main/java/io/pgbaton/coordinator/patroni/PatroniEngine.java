@@ -147,7 +147,9 @@ public final class PatroniEngine implements Engine {
         }
         Optional<DurabilityRule> rule = state.get().rule(Epoch.FIRST, member.name());
         if (rule.isEmpty()) {
-            refuse(member.name() + " is the only member: there is nobody to fail over to");
+            refuse(
+                    member.name()
+                            + " is the only member of the Patroni cluster: there is no standby to fail over to");
             return;
         }
         switch (firstAnswer(member)) {
@@ -179,7 +181,7 @@ public final class PatroniEngine implements Engine {
                         null,
                         timeline,
                         context.clock().instant(),
-                        "adopted by `pgbaton apply`, led by Patroni");
+                        "adopted by `pgbaton apply`, managed by Patroni");
         book.adopt(first);
         refusals.clear();
         context.tellTopology(first);
@@ -272,7 +274,9 @@ public final class PatroniEngine implements Engine {
                 planned.phase() == RecoveryPhase.REVOKING
                         ? planned
                         : planned.in(RecoveryPhase.REVOKING);
-        LOG.infof("the role moves from=%s reason=%s", topology.primary(), departure.reason());
+        LOG.infof(
+                "Patroni leader change detected from=%s reason=%s",
+                topology.primary(), departure.reason());
         Journal open = book.succession().begin(revoking, List.of());
         context.tellStarted(open, false);
         resume(open);

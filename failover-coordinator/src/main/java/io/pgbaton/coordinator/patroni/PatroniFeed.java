@@ -78,7 +78,7 @@ public final class PatroniFeed implements AutoCloseable {
         return Optional.ofNullable(replica.refusal())
                 .map(
                         why ->
-                                "etcd does not let pgbaton read Patroni's keys (%s): run etcdctl role grant-permission ROLE --prefix=true read %s"
+                                "etcd denies pgbaton read access to Patroni's keys (%s): run etcdctl role grant-permission ROLE --prefix=true read %s"
                                         .formatted(why, prefix));
     }
 
@@ -90,9 +90,9 @@ public final class PatroniFeed implements AutoCloseable {
                         .map(entry -> entry.path().substring(prefix.length()))
                         .anyMatch(path -> path.matches("[0-9]+/.*"));
         return groups
-                ? "%s has the groups of a Citus cluster; declare each as a cluster, for group 0 with spec.patroni: { namespace: %s, scope: \"0\" }"
+                ? "%s contains the groups of a Citus cluster; declare each group as a separate cluster, for example group 0 with spec.patroni: { namespace: %s, scope: \"0\" }"
                         .formatted(prefix, prefix.substring(0, prefix.length() - 1))
-                : "Patroni has no leader below %s in pgbaton's etcd; correct spec.patroni, or see patronictl list"
+                : "Patroni has no leader under %s in pgbaton's etcd; correct spec.patroni, or see patronictl list"
                         .formatted(prefix);
     }
 

@@ -103,16 +103,16 @@ public final class PatroniHttp implements PatroniApi {
                     new Answer.Refused("Patroni's API at " + api + " refuses connections");
             case HttpConnectTimeoutException silent ->
                     new Answer.Refused(
-                            "Patroni's API at %s does not answer: does a firewall drop what is sent there?"
+                            "connection to Patroni's API at %s timed out: check whether a firewall drops the traffic"
                                     .formatted(api));
             case SSLHandshakeException untrusted -> {
                 String flaw = CertificateFlaw.words(untrusted);
                 String told = flaw == null ? "is not trusted (" + untrusted + ")" : flaw;
                 yield new Answer.Refused(
-                        "Patroni's API at %s %s: correct authority, or certificate and key, in spec.patroni of the cluster file"
+                        "Patroni's API at %s %s: correct spec.patroni.authority, or spec.patroni.certificate and key, in the cluster file"
                                 .formatted(api, told));
             }
-            default -> new Answer.Unknown(api + " did not answer: " + failure);
+            default -> new Answer.Unknown(api + " did not respond: " + failure);
         };
     }
 
@@ -126,11 +126,11 @@ public final class PatroniHttp implements PatroniApi {
             case 200, 202 -> new Answer.Taken();
             case 401 ->
                     new Answer.Refused(
-                            "Patroni's API at %s wants another login (%s): correct spec.patroni.api of the cluster file"
+                            "Patroni's API at %s requires valid credentials (%s): correct spec.patroni.api in the cluster file"
                                     .formatted(api, shown));
             case 403 ->
                     new Answer.Refused(
-                            "Patroni's API at %s does not let this host ask (%s): %s"
+                            "Patroni's API at %s denies access to this host (%s): %s"
                                     .formatted(api, shown, advice(said)));
             case 503 -> new Answer.Unknown("Patroni: " + shown);
             default -> new Answer.Refused("Patroni (" + response.statusCode() + "): " + shown);
@@ -143,8 +143,8 @@ public final class PatroniHttp implements PatroniApi {
      */
     private static String advice(String said) {
         return said.contains("certificate")
-                ? "name certificate and key in spec.patroni of the cluster file"
-                : "add the coordinators' addresses to restapi.allowlist of Patroni's file";
+                ? "set spec.patroni.certificate and key in the cluster file"
+                : "add the coordinators' addresses to restapi.allowlist in Patroni's configuration";
     }
 
     private static String basic(ClusterSpec.Role login) {

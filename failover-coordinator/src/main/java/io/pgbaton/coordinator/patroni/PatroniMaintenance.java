@@ -74,7 +74,7 @@ final class PatroniMaintenance {
             if (stray) {
                 alert.open(
                         "critical",
-                        "%s takes writes, and Patroni's leader is %s: stop its PostgreSQL and start its Patroni again"
+                        "%s accepts writes, but Patroni's leader is %s (split brain): stop PostgreSQL on that stray primary, and restart its Patroni"
                                 .formatted(node.name(), topology.primary()));
             } else if (evidence.state(node.name()).isPresent()) {
                 alert.clear();
@@ -96,9 +96,9 @@ final class PatroniMaintenance {
         } else if (lasts.compareTo(PATIENCE) >= 0) {
             degraded.open(
                     "critical",
-                    "synchronous_mode is on, and Patroni has no synchronous standby: commits are on "
+                    "synchronous_mode is on, but Patroni has no synchronous standby: new commits exist only on "
                             + topology.primary()
-                            + " only, and are lost if it is lost; start Patroni on another member");
+                            + ", and are lost if that node is lost; start Patroni on another member");
         }
     }
 

@@ -56,14 +56,14 @@ public record PatroniPreflight(
         checks.add(
                 hold == null
                         ? new Check("hold", true, "none")
-                        : new Check("hold", false, hold.told() + "; pgbaton release"));
+                        : new Check("hold", false, hold.told() + "; run pgbaton release"));
         checks.add(leader());
         checks.add(asked());
         checks.add(
                 new Check(
                         "candidate",
                         to.isPresent(),
-                        to.map(member -> member + " streams").orElseGet(() -> told(against))));
+                        to.map(member -> member + " is streaming").orElseGet(() -> told(against))));
         spec.pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
         return new SwitchoverReport(primary, to.orElse(null), checks);
     }
@@ -80,7 +80,7 @@ public record PatroniPreflight(
 
     private Check leader() {
         if (!primary.equals(patroni.leader())) {
-            return new Check("leader", false, primary + " is not Patroni's leader just now");
+            return new Check("leader", false, primary + " is not Patroni's current leader");
         }
         boolean healthy = judgement.verdict() instanceof Verdict.Healthy;
         return new Check(
@@ -91,11 +91,14 @@ public record PatroniPreflight(
 
     private Check asked() {
         if (patroni.paused()) {
-            return new Check("patroni", false, "is paused; patronictl resume");
+            return new Check("patroni", false, "Patroni is paused; run patronictl resume");
         }
         return patroni.move() == null
-                ? new Check("patroni", true, "is not paused, nothing else is asked of it")
-                : new Check("patroni", false, "was asked for another one; patronictl list");
+                ? new Check("patroni", true, "Patroni is not paused, and has no pending switchover")
+                : new Check(
+                        "patroni",
+                        false,
+                        "Patroni already has a pending switchover; see patronictl list");
     }
 
     private Optional<String> objection(String member) {

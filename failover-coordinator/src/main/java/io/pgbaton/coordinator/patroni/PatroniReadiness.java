@@ -116,7 +116,7 @@ final class PatroniReadiness {
                 reader.begin(session);
                 profiles.put(node.name(), reader.read(session));
             } catch (NodeException e) {
-                LOG.debugf("not asked node=%s cause=%s", node.name(), e.getMessage());
+                LOG.debugf("readiness query failed node=%s cause=%s", node.name(), e.getMessage());
             }
         }
         Map<String, Boolean> answers = new TreeMap<>();

@@ -88,7 +88,10 @@ public final class PatroniRecovery {
     private Found look(Journal open, Topology before, StepTimes times, BooleanSupplier settled) {
         PatroniState state = patroni.now().orElse(null);
         if (state == null) {
-            return new Found.Nobody("Patroni's keys below " + patroni.prefix() + " were not read");
+            return new Found.Nobody(
+                    "Patroni's keys under "
+                            + patroni.prefix()
+                            + " have not been read from etcd yet");
         }
         String leader = state.leader();
         boolean missing =
@@ -97,17 +100,18 @@ public final class PatroniRecovery {
             return new Found.Nobody(PatroniFitness.paused(context.spec()));
         }
         if (leader == null) {
-            return new Found.Nobody("nobody has Patroni's leader key; see patronictl list");
+            return new Found.Nobody("no member holds Patroni's leader key; see patronictl list");
         }
         if (missing) {
             return new Found.Nobody(
-                    "%s still has Patroni's leader key (%s); if it keeps that for longer than Patroni's ttl, see patronictl list"
+                    "%s still holds Patroni's leader key (%s); if this lasts longer than Patroni's ttl, see patronictl list"
                             .formatted(leader, open.reason()));
         }
         PatroniMember member = state.members().get(leader);
         if (member == null) {
             return new Found.Nobody(
-                    leader + " leads, and no key says how it is reached; see its Patroni's log");
+                    leader
+                            + " is Patroni's leader, but has not published its address in etcd; see its Patroni log");
         }
         DurabilityRule rule =
                 state.rule(open.epoch(), leader)
@@ -136,10 +140,10 @@ public final class PatroniRecovery {
         boolean stays = leader.equals(before.primary());
         if (timeline < before.timeline() || !stays && timeline == before.timeline()) {
             return new Found.Nobody(
-                    "%s takes writes on timeline %d, which does not follow timeline %d of %s; see patronictl history"
+                    "%s accepts writes on timeline %d, which is not a successor of timeline %d of %s; see patronictl history"
                             .formatted(leader, timeline, before.timeline(), before.primary()));
         }
-        times.ended("lead", leader + " takes writes on timeline " + timeline);
+        times.ended("lead", leader + " accepts writes on timeline " + timeline);
         Topology next = Sealing.topology(context, rule, timeline, why(open, stays));
         Journal told = times.into(open);
         if (stays) {
@@ -149,7 +153,8 @@ public final class PatroniRecovery {
                     EpochRecord.Outcome.READOPTED,
                     null);
             context.tellTopology(next);
-            context.tellAborted(open, "re-adopted", leader + " still leads: " + open.reason());
+            context.tellAborted(
+                    open, "re-adopted", leader + " is still the leader: " + open.reason());
             return new Found.Leader(next);
         }
         Fork fork = new Fork(before.timeline(), Lsn.parse("0/0"), null);
@@ -164,7 +169,7 @@ public final class PatroniRecovery {
 
     private static String why(Journal open, boolean stays) {
         if (stays) {
-            return "still leads: " + open.reason();
+            return "still the leader: " + open.reason();
         }
         return switch (open.kind()) {
             case SWITCHOVER -> "switchover by Patroni from " + open.oldPrimary();

@@ -33,7 +33,7 @@ final class PatroniSuccession {
                         .toList();
         return able.isEmpty()
                 ? new Forecast.Succession.Nobody(
-                        "no member runs that Patroni would let lead; see patronictl list "
+                        "no running member is eligible for promotion by Patroni; see patronictl list "
                                 + PatroniFitness.scope(spec),
                         false)
                 : new Forecast.Succession.Of(able);

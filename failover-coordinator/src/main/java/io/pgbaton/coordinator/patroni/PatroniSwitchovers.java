@@ -87,7 +87,11 @@ final class PatroniSwitchovers {
         if (wanted.state() == SwitchoverRequest.State.RUNNING) {
             answers.settle(wanted, topology);
         } else if (wanted.expired(now())) {
-            answers.refuse(wanted, topology.epoch(), "nobody decided when its time had come", null);
+            answers.refuse(
+                    wanted,
+                    topology.epoch(),
+                    "the request expired before a coordinator started it",
+                    null);
         } else if (wanted.due(now())) {
             check(wanted, topology, patroni, judgement, evidence);
         }
@@ -125,14 +129,16 @@ final class PatroniSwitchovers {
         String from = report.from();
         String to = Objects.requireNonNull(report.to());
         PatroniMember leader = Objects.requireNonNull(patroni.members().get(from));
-        LOG.infof("switchover by Patroni from=%s to=%s author=%s", from, to, request.author());
+        LOG.infof(
+                "starting switchover by Patroni from=%s to=%s author=%s",
+                from, to, request.author());
         try (PoolPauses.Look look = pauses.look()) {
             Journal planned =
                     book.succession()
                             .plan(
                                     Journal.Kind.SWITCHOVER,
                                     from,
-                                    "to " + to + ", asked for by " + request.author(),
+                                    "to " + to + ", requested by " + request.author(),
                                     now())
                             .in(RecoveryPhase.REVOKING);
             Journal open = book.succession().begin(planned, request, report);
@@ -146,7 +152,9 @@ final class PatroniSwitchovers {
             asked =
                     CompletableFuture.supplyAsync(
                             () -> api.switchover(leader.api(), declared.api(), from, to), BESIDE);
-            asked.thenAccept(answer -> LOG.infof("Patroni's answer: %s", answer));
+            asked.thenAccept(
+                    answer ->
+                            LOG.infof("Patroni's response to the switchover request: %s", answer));
         }
     }
 
@@ -155,7 +163,7 @@ final class PatroniSwitchovers {
      * then resumed on the old primary.
      */
     private void giveUp(Journal open, String why) {
-        LOG.warnf("switchover given up epoch=%s cause=%s", open.epoch(), why);
+        LOG.warnf("switchover aborted epoch=%s cause=%s", open.epoch(), why);
         book.write(open.with(new Journal.Step(Journal.GIVEN_UP, now(), 0, why)));
     }
 

@@ -39,7 +39,7 @@ final class UnprovenLeaderAlert {
     void look(String why, boolean forGood) {
         Duration lasts = since.lasts(this, true);
         if (forGood || lasts.compareTo(PATIENCE) >= 0) {
-            alert.open("critical", "clients wait for a leader that takes writes: " + why);
+            alert.open("critical", "clients are waiting for a leader that accepts writes: " + why);
         }
     }
 

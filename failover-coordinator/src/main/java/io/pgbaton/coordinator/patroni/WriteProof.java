@@ -60,7 +60,7 @@ public final class WriteProof implements AutoCloseable {
             String segment = answer.single();
             if (segment == null) {
                 return new Answer.Unproven(
-                        "%s leads, and takes no writes: it is in recovery or read-only; see its log"
+                        "%s is Patroni's leader, but accepts no writes: it is in recovery or read-only; see its log"
                                 .formatted(node.node()));
             }
             return new Answer.Writes(Integer.parseInt(segment.substring(0, 8), 16));
@@ -74,15 +74,15 @@ public final class WriteProof implements AutoCloseable {
         String said = failure.getMessage();
         return switch (failure.kind()) {
             case REJECTED ->
-                    "%s leads, and does not let %s in: %s; correct the role, its password or pg_hba.conf"
+                    "%s is Patroni's leader, but rejects the login of %s: %s; correct the role, its password or pg_hba.conf"
                             .formatted(node.node(), role.user(), said);
 
-            case NOT_DIALLED -> said + "; correct credentials.monitor of the cluster file";
+            case NOT_DIALLED -> said + "; correct credentials.monitor in the cluster file";
             case REFUSED, RESTARTING, SILENT, BROKEN, UNIDENTIFIED ->
-                    "%s leads, and does not answer: %s; see its log and patronictl list"
+                    "%s is Patroni's leader, but does not respond: %s; see its log and patronictl list"
                             .formatted(node.node(), said);
             case SQL ->
-                    "%s leads, and does not say whether it takes writes: %s; see its log"
+                    "%s is Patroni's leader, but the check whether it accepts writes failed: %s; see its log"
                             .formatted(node.node(), said);
         };
     }

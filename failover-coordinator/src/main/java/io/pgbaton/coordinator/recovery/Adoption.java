@@ -206,20 +206,26 @@ public final class Adoption {
         }
         Confirmation confirmation = new Confirmation(access);
         if (!confirmation.streaming(primary, rule.voters())) {
-            return refused(rule, "the standbys did not reconnect under their own names");
+            return refused(
+                    rule,
+                    "the standbys did not start streaming under their node names (application_name) in time");
         }
         if (rule.synchronous()
                 && WaitProof.needed(primary)
                 && !new WaitProof(access).holds(primary)) {
             WaitProof.giveUp(primary);
-            return refused(rule, "no commit was seen waiting: is its checkpointer busy?");
+            return refused(
+                    rule,
+                    "synchronous replication did not take effect in time (a test commit did not wait for a standby); check whether the checkpointer is busy");
         }
         arming.arm(primary, rule);
         Lsn marker = new Marking(access).write(primary, rule);
         if (!confirmation.flushedByAll(primary, rule.voters(), marker)) {
             return refused(
                     rule,
-                    "the marker of epoch " + rule.epoch() + " was not flushed by every standby");
+                    "the marker of epoch "
+                            + rule.epoch()
+                            + " was not flushed by every standby in time");
         }
         Topology topology = Sealing.topology(context, rule, plan.timeline(), why);
         sealing.accept(topology);

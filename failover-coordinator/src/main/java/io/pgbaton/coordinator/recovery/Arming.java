@@ -77,7 +77,7 @@ public final class Arming {
             throw new NodeException(
                     NodeException.Kind.SQL,
                     null,
-                    control.address() + " did not load the new rule in time");
+                    control.address() + " did not load the new synchronous_standby_names in time");
         }
     }
 

@@ -105,7 +105,7 @@ public final class ClientTransactions {
      * given time are still running.
      */
     public String blocking(String begunBy) throws NodeException {
-        return "a transaction does not end: " + describe(begunBy).orElse("it has just ended");
+        return "a transaction is still running: " + describe(begunBy).orElse("it has just ended");
     }
 
     /**

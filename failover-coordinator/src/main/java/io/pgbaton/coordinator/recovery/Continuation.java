@@ -105,7 +105,10 @@ final class Continuation {
                 return open(journal, Veto.CANDIDATE_LOST, "was killed in mid-promotion");
             }
             if (!fork.isLeftBy(history(control, timeline))) {
-                return open(journal, Veto.CANDIDATE_LOST, "was promoted, and not from " + fork);
+                return open(
+                        journal,
+                        Veto.CANDIDATE_LOST,
+                        "was promoted, but not from the expected WAL position " + fork);
             }
             return promotedAnew(journal, control, timeline, revocation);
         }
@@ -130,9 +133,9 @@ final class Continuation {
                 return open(
                         journal,
                         Veto.CANDIDATE_LOST,
-                        "was chosen with a log up to "
+                        "was chosen with WAL up to "
                                 + fork
-                                + ", and has one up to "
+                                + ", but now has WAL up to "
                                 + log.end()
                                 + " on timeline "
                                 + log.history().timeline());
@@ -259,7 +262,7 @@ final class Continuation {
             return open(
                     now,
                     Veto.TOO_FEW_REACHABLE,
-                    "promoted, but the marker at %s is not acknowledged by %s; a standby can follow %s only if its replication login succeeds (password file, pg_hba.conf, certificates), and its log shows why one fails"
+                    "promoted, but the marker at %s is not acknowledged by %s; a standby can follow %s only if its replication login succeeds (password file, pg_hba.conf, certificates); see the standbys' logs for login errors"
                             .formatted(marker, rule, rule.primary()));
         }
         return seal(now, timeline, followers);

@@ -54,7 +54,9 @@ final class EarlyFence implements AutoCloseable {
             }
         } catch (NodeException | RuntimeException e) {
             // // This is the usual case: the old primary is dead, and needs no SQL fence.
-            LOG.debugf("sql-fence not done node=%s cause=%s", node, e.getMessage());
+            LOG.debugf(
+                    "old primary could not be fenced by SQL node=%s cause=%s",
+                    node, e.getMessage());
         } finally {
             looked.complete(true);
         }

@@ -53,7 +53,7 @@ public final class FollowerRepair {
                     return new NotRepointed(
                             "needs WAL that "
                                     + rule.primary()
-                                    + " no longer keeps for it ("
+                                    + " no longer retains for it ("
                                     + slot.cause(primary, node)
                                     + ")",
                             Rejoin.How.RECLONED);
@@ -79,7 +79,8 @@ public final class FollowerRepair {
                                         new NodeException(
                                                 NodeException.Kind.REJECTED,
                                                 null,
-                                                "somebody else works on " + primary))
+                                                "another session holds the control lock on "
+                                                        + primary))
                 : access.control(primary);
     }
 }

@@ -120,7 +120,9 @@ final class Followers {
 
         @Override
         public String toString() {
-            return "following " + following + (against.isEmpty() ? "" : ", not " + against);
+            return "following "
+                    + following
+                    + (against.isEmpty() ? "" : ", not following " + against);
         }
     }
 
@@ -254,7 +256,7 @@ final class Followers {
         Lineage line = asFarAs(log);
         if (!line.holds(log)) {
             return new NotRepointed(
-                    "left " + line + ": to be rewound or recloned",
+                    "has diverged from " + line + ", and must be rewound or re-cloned",
                     line.covers(log) ? Rejoin.How.REWOUND : null);
         }
         String restore = standby.facts().restoreCommand();

@@ -54,7 +54,7 @@ public final class Handover {
                         .plan(
                                 Journal.Kind.SWITCHOVER,
                                 topology.primary(),
-                                "to site " + site + ", asked for by " + author,
+                                "to site " + site + ", requested by " + author,
                                 context.clock().instant());
         try (PoolPauses.Look look = pauses.look();
                 Standstill standstill =
@@ -75,7 +75,7 @@ public final class Handover {
             }
             context.tellAdvanced(
                     note(Journal.GIVING, "to site " + site),
-                    "site " + site + " may take the writes");
+                    "site " + site + " may now become the active site");
             try {
                 standstill.lastCommit(
                         "insert into pgbaton.site (epoch, site) values (%s, %s)"
@@ -83,7 +83,10 @@ public final class Handover {
             } catch (NodeException e) {
                 // // It is unknown whether the baton has left the primary. The other site's nodes
                 // will show that.
-                context.tellAdvanced(open(), "the last commit is in doubt: " + e.getMessage());
+                context.tellAdvanced(
+                        open(),
+                        "the final commit that hands over to the other site may or may not have succeeded: "
+                                + e.getMessage());
             }
         }
     }
@@ -118,7 +121,7 @@ public final class Handover {
             }
         }
         times.ended(Journal.KEPT, null);
-        note(Journal.GIVEN_UP, "the other site did not take the writes in time");
+        note(Journal.GIVEN_UP, "the other site did not take over in time");
         return against;
     }
 

@@ -105,7 +105,7 @@ final class HeldFollower {
             HeldLog.Replayed replayed, HeldLog.End end, boolean receiving) {
         if (replayed == HeldLog.Replayed.DIVERGED) {
             return new NotRepointed(
-                    "has replayed WAL that %s does not have: to be rewound or recloned"
+                    "has replayed WAL that %s does not have, and must be rewound or re-cloned"
                             .formatted(rule.primary()),
                     Rejoin.How.REWOUND);
         }
@@ -118,7 +118,7 @@ final class HeldFollower {
                     "has yet to replay the marker that identifies its timeline");
         }
         if (receiving && (promotable || end != HeldLog.End.NO_FORK)) {
-            return NotRepointed.passing("still has a walreceiver from before");
+            return NotRepointed.passing("still has a walreceiver for its previous upstream");
         }
         return promotable && end == HeldLog.End.UNKNOWN
                 ? NotRepointed.passing("was restarted, and does not report where its WAL ends")

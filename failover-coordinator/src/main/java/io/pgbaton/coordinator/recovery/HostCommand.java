@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostCommand {
 
-    private static final Result WITHDRAWN = new Result(End.WITHDRAWN, "is not wanted any more");
+    private static final Result WITHDRAWN = new Result(End.WITHDRAWN, "was canceled");
 
     private final List<String> words;
     private final Duration timeout;
@@ -76,14 +76,13 @@ public final class HostCommand {
             }
             if (!started.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 kill(started);
-                return new Result(
-                        End.TIMED_OUT, "did not end within " + timeout.toSeconds() + " s");
+                return new Result(End.TIMED_OUT, "timed out after " + timeout.toSeconds() + " s");
             }
             if (withdrawn) {
                 return WITHDRAWN;
             }
             int status = started.exitValue();
-            String detail = "ended with status " + status;
+            String detail = "exited with status " + status;
             if (status == 0) {
                 return new Result(End.DONE, detail);
             }

@@ -44,7 +44,7 @@ final class KeptRestoreCommand {
             // // The grants of earlier versions do not allow this setting. Continue anyway: the
             // failover matters more than the saved command.
             LOG.warnf(
-                    "restore_command not kept node=%s cause=%s",
+                    "failed to save restore_command on the node before clearing it node=%s cause=%s",
                     control.address().node(), e.getMessage());
         }
         control.set(SETTING, "");

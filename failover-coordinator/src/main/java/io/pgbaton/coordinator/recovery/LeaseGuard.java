@@ -15,7 +15,9 @@ public record LeaseGuard(Lease lease, Duration margin) implements StepGuard {
         Duration left = lease.remaining();
         if (left.compareTo(step.plus(margin)) < 0) {
             throw new LeadershipLost(
-                    "the lease lasts " + left.toMillis() + " ms more, too short for a step");
+                    "the decider's lease expires in "
+                            + left.toMillis()
+                            + " ms, too soon for the next step");
         }
     }
 }

@@ -56,7 +56,7 @@ public record NodeAccess(
         private static final long serialVersionUID = 1L;
 
         Unwanted() {
-            super("not waited for any more", null, false, false);
+            super("canceled, because the result is no longer needed", null, false, false);
         }
     }
 

@@ -251,7 +251,7 @@ final class ParallelRevocation implements AutoCloseable {
 
     private static void awaitTurn(CompletableFuture<Boolean> turn) throws NotRevoked {
         if (!turn.join()) {
-            throw new NotRevoked("is not asked for any more");
+            throw new NotRevoked("its revocation was canceled");
         }
     }
 

@@ -29,8 +29,8 @@ public final class PermittedPrograms {
         permitted = programs.map(Set::copyOf).orElse(null);
         if (programs.isEmpty()) {
             LOG.info(
-                    "cluster files may have any program run here (fence, restart); to name those that"
-                            + " may: pgbaton.programs");
+                    "fence.command and restart.command in cluster files may run any program on this host;"
+                            + " set pgbaton.programs to restrict them");
         }
     }
 
@@ -39,6 +39,7 @@ public final class PermittedPrograms {
         Set<String> only = permitted;
         return only == null || only.contains(program)
                 ? Optional.empty()
-                : Optional.of(program + " is not in this coordinator's pgbaton.programs");
+                : Optional.of(
+                        program + " is not allowed by this coordinator's setting pgbaton.programs");
     }
 }

@@ -61,7 +61,7 @@ public final class PoolPauses {
     public static String notPaused(Set<String> pools) {
         return "pool "
                 + String.join(", ", pools)
-                + " did not pause in time: a transaction in it does not end, or its pool-configurator does not run";
+                + " did not pause in time: it still has a running transaction, or its pool-configurator is not running";
     }
 
     /**

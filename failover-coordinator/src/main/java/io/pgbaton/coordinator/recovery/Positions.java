@@ -51,7 +51,9 @@ public final class Positions {
         String end = row.get(0, "position");
         if (end == null) {
             throw new NodeException(
-                    NodeException.Kind.SQL, null, control.address() + " has replayed nothing yet");
+                    NodeException.Kind.SQL,
+                    null,
+                    control.address() + " has not replayed any WAL yet");
         }
         Marker newest = row.get(0, "epoch") == null ? Marker.NONE : marker(row, 0);
         return new Position(newest, history(), Lsn.parse(end));

@@ -73,7 +73,8 @@ final class Promotion {
             throw new NodeException(
                     NodeException.Kind.SQL,
                     null,
-                    control.address() + " is no longer as it was revoked: not promoted");
+                    control.address()
+                            + " was not promoted, because its promise, primary_conninfo or recovery state changed after it was revoked");
         }
     }
 
@@ -93,7 +94,8 @@ final class Promotion {
             throw new NodeException(
                     NodeException.Kind.SILENT,
                     null,
-                    control.address() + " was not seen on a new timeline in time");
+                    control.address()
+                            + " was not seen on a new timeline before the promotion timed out");
         }
         return timeline[0];
     }

@@ -68,7 +68,11 @@ final class Readoption {
         }
         List<Journal.Candidate> candidates = unsealed.candidates();
         if (candidates.isEmpty()) {
-            return open(journal, veto, against, "what was ordered may have acknowledged commits");
+            return open(
+                    journal,
+                    veto,
+                    against,
+                    "the old primary cannot be re-adopted, because the candidate of a forced failover may have acknowledged commits");
         }
         for (Journal.Candidate candidate : candidates) {
             Optional<Outcome> outcome = reissue(journal, candidate, revoked);
@@ -122,8 +126,12 @@ final class Readoption {
                 candidate ->
                         nodes.put(
                                 candidate.node(),
-                                "stands on record, may have acknowledged commits, and is not there"));
-        return open(journal, veto, nodes, "is not there, or has not all that was acknowledged");
+                                "was chosen as a candidate earlier and may have acknowledged commits, but is unavailable"));
+        return open(
+                journal,
+                veto,
+                nodes,
+                "the old primary is unavailable, or may lack acknowledged commits");
     }
 
     private Outcome predecessor(
@@ -133,7 +141,7 @@ final class Readoption {
                     journal,
                     veto,
                     against,
-                    "is at the other site, and never gets the writes back in this epoch");
+                    "the old primary is at the other site, and cannot be re-adopted in this epoch");
         }
         try (ControlSession control = access.control(journal.oldPrimary())) {
             if (control.execute("select pg_is_in_recovery()").isTrue()) {
@@ -144,7 +152,8 @@ final class Readoption {
                     onRecord
                             ? book.readopt(told, rule(told))
                             : book.write(told.in(RecoveryPhase.READOPTING));
-            context.tellAdvanced(readopting, "the old primary lives: " + veto.text());
+            context.tellAdvanced(
+                    readopting, "the old primary is alive and is being re-adopted: " + veto.text());
             return readopt(readopting, control);
         } catch (NodeException | PromiseForbids e) {
             return open(journal, veto, against, String.valueOf(e.getMessage()));
@@ -186,7 +195,9 @@ final class Readoption {
                                                         journal.epoch()),
                                                 newest.fork()),
                                         Recovery.restoreCommands(List.copyOf(revoked))));
-        context.tellAdvanced(chosen, newest.node() + " was promoted before; its rule is a new one");
+        context.tellAdvanced(
+                chosen,
+                newest.node() + " was already promoted, and continues with a new quorum rule");
         try (ParallelRevocation none = new ParallelRevocation()) {
             return Optional.of(new Continuation(context, book, times, access).of(chosen, none));
         }
@@ -246,7 +257,7 @@ final class Readoption {
                 EpochRecord.Outcome.READOPTED,
                 null);
         context.tellTopology(topology);
-        context.tellAborted(journal, "re-adopted", primary + " takes the writes again: " + why);
+        context.tellAborted(journal, "re-adopted", primary + " accepts writes again: " + why);
         return new Outcome.Sealed(topology);
     }
 

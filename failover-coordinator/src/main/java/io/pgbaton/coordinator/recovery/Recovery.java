@@ -153,9 +153,10 @@ public final class Recovery {
                 case READOPTING -> new Readoption(context, book, times, access).resume(journal);
                 case PREPARING ->
                         throw new IllegalStateException(
-                                "epoch " + journal.epoch() + " is a switchover's");
+                                "epoch " + journal.epoch() + " belongs to a switchover");
                 case DONE, ABANDONED ->
-                        throw new IllegalStateException("epoch " + journal.epoch() + " is over");
+                        throw new IllegalStateException(
+                                "epoch " + journal.epoch() + " has already ended");
             };
         }
     }

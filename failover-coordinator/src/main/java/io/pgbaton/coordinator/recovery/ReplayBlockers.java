@@ -65,7 +65,7 @@ final class ReplayBlockers {
         Rows ended = control.execute(END);
         if (!"0".equals(ended.single())) {
             LOG.warnf(
-                    "ended sessions that held up replay node=%s sessions=%s",
+                    "terminated sessions that blocked WAL replay node=%s sessions=%s",
                     control.address(), ended.single());
         }
     }

@@ -10,7 +10,7 @@ final class ReplayHeld extends NotRevoked {
     ReplayHeld(boolean paused) {
         super(
                 paused
-                        ? "its replay is paused, and pgbaton does not resume it: select pg_wal_replay_resume()"
+                        ? "its replay is paused, and pgbaton does not resume it; to resume it, run select pg_wal_replay_resume()"
                         : "its replay waits for recovery_min_apply_delay");
     }
 }

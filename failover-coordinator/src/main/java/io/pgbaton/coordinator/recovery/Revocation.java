@@ -72,7 +72,7 @@ public final class Revocation {
     private static final Logger LOG = Logger.getLogger(Revocation.class);
 
     private static final String WOULD_NOT_PAUSE =
-            "its replay would not pause, or its receiver would not end";
+            "its replay did not pause, or its walreceiver did not exit, in time";
 
     private static final Set<String> PARKED =
             Set.of("RecoveryRetrieveRetryInterval", "RecoveryWalStream");
@@ -299,7 +299,9 @@ public final class Revocation {
     private boolean pausedWithoutReceiver(ControlSession control, Rows state) throws NodeException {
         if (!"t".equals(state.get(0, "standby"))) {
             throw new NodeException(
-                    NodeException.Kind.SQL, null, control.address() + " left recovery meanwhile");
+                    NodeException.Kind.SQL,
+                    null,
+                    control.address() + " left recovery while it was being revoked");
         }
         ReplayBlockers.end(control, state.get(0, "waits"));
         boolean receiver = !"0".equals(state.get(0, "receivers"));

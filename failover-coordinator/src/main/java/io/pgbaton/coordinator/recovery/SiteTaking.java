@@ -66,7 +66,7 @@ public final class SiteTaking {
                                                 baton.epoch(),
                                                 "site "
                                                         + sites.other()
-                                                        + " has handed the writes over"));
+                                                        + " has handed over to this site"));
         String there =
                 "select pg_is_in_recovery() and exists (select from pgbaton.site where epoch = %s and site = %s)"
                         .formatted(baton.epoch(), Sql.literal(baton.site()));

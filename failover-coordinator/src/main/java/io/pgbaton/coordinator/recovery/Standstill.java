@@ -135,7 +135,7 @@ public final class Standstill implements AutoCloseable {
                         + Sql.literal(end.toString())
                         + "::pg_lsn)";
         if (!within(deadline, flushed)) {
-            throw new GivenUp(candidate + " has not flushed up to " + end + " in time");
+            throw new GivenUp(candidate + " has not flushed WAL up to " + end + " in time");
         }
         return end;
     }
@@ -165,12 +165,15 @@ public final class Standstill implements AutoCloseable {
         String loaded =
                 "select current_setting('synchronous_standby_names') = " + Sql.literal(names());
         if (!within(deadline, loaded)) {
-            throw new GivenUp(primary + " was fenced, but has not loaded that in time");
+            throw new GivenUp(
+                    primary
+                            + " was fenced, but did not load the new synchronous_standby_names in time");
         }
         access.awaitPostmaster(primary);
         if (!within(deadline, WALSENDERS_FENCED)) {
             throw new GivenUp(
-                    primary + " was fenced, but not every walsender has loaded that in time");
+                    primary
+                            + " was fenced, but not every walsender loaded the new synchronous_standby_names in time");
         }
     }
 
@@ -201,7 +204,8 @@ public final class Standstill implements AutoCloseable {
                         + Sql.literal(String.valueOf(ended.single()))
                         + ")";
         if (!within(deadline, gone)) {
-            throw new GivenUp("clients of " + primary + " did not end in time");
+            throw new GivenUp(
+                    "the terminated client sessions on " + primary + " did not exit in time");
         }
     }
 
@@ -236,7 +240,9 @@ public final class Standstill implements AutoCloseable {
                                 + "))");
             }
         } catch (NodeException e) {
-            LOG.warnf("streams of held standbys not ended nodes=%s cause=%s", held, e.getMessage());
+            LOG.warnf(
+                    "failed to terminate the walsenders of delayed or paused standbys nodes=%s cause=%s",
+                    held, e.getMessage());
         }
     }
 

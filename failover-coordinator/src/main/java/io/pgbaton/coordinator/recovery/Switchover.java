@@ -50,7 +50,8 @@ import java.util.stream.Collectors;
  */
 public final class Switchover {
 
-    private static final String LOST = "its decider was lost in the middle of it";
+    private static final String LOST =
+            "the active coordinator failed or lost its lease during the switchover";
 
     private final RecoveryContext context;
     private final JournalBook book;
@@ -84,7 +85,7 @@ public final class Switchover {
                         .plan(
                                 Journal.Kind.SWITCHOVER,
                                 preflight.from(),
-                                "to " + to + ", asked for by " + request.author(),
+                                "to " + to + ", requested by " + request.author(),
                                 context.clock().instant());
         NodeAccess access = context.access(planned.promise());
         try (PoolPauses.Look look = pauses.look();

@@ -57,11 +57,11 @@ public record Timing(
 
     public Timing {
         if (settle.isNegative()) {
-            throw new IllegalArgumentException("a time to wait is not negative: " + settle);
+            throw new IllegalArgumentException("the settle time must not be negative: " + settle);
         }
         for (Duration bound : List.of(ttl, margin, step, drain, promote, acknowledge, switchover)) {
             if (!bound.isPositive()) {
-                throw new IllegalArgumentException("a time bound must be positive: " + bound);
+                throw new IllegalArgumentException("a timeout must be positive: " + bound);
             }
         }
         Duration renewal = ttl.dividedBy(6);

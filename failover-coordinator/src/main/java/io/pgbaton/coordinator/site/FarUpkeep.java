@@ -228,9 +228,9 @@ final class FarUpkeep {
         if (objection != null && objection.cure() != null) {
             astray.put(node, new Astray(topology.epoch(), objection.cure(), at));
         }
-        String outcome = objection == null ? "sent to " + topology.primary() : objection.why();
+        String outcome = objection == null ? "repointed to " + topology.primary() : objection.why();
         if (!outcome.equals(logged.put(node, outcome))) {
-            LOG.infof("far standby node=%s %s", node, outcome);
+            LOG.infof("repair of remote standby node=%s result=%s", node, outcome);
         }
     }
 
@@ -243,7 +243,7 @@ final class FarUpkeep {
                 Session source = site.looks().open(primary)) {
             return SiteSlots.cameTooLate(standby, source);
         } catch (NodeException e) {
-            LOG.debugf("WAL not looked for node=%s cause=%s", node, e.getMessage());
+            LOG.debugf("failed to check for missing WAL node=%s cause=%s", node, e.getMessage());
             return false;
         }
     }

@@ -99,7 +99,7 @@ final class Following {
                                                 left(standing, note));
                             }
                             LOG.warnf(
-                                    "follows site=%s epoch=%s",
+                                    "now the standby site, following site=%s epoch=%s",
                                     site.sites().other(), note.topology().epoch());
                             book.follow(note.topology(), record.witnessedBy(Map.of()));
                             site.recovery().tellTopology(note.topology());

@@ -128,7 +128,7 @@ final class Giving {
                                     new SwitchoverReport.Check(
                                             SwitchoverReport.UNKNOWN,
                                             true,
-                                            "how long %s takes to stop, since no checkpoint can be written before: grant pg_checkpoint to %s"
+                                            "how long %s will take to shut down, because pgbaton may not run CHECKPOINT beforehand; to allow it, run: grant pg_checkpoint to %s"
                                                     .formatted(
                                                             topology.primary(),
                                                             site.spec()
@@ -141,7 +141,7 @@ final class Giving {
                     } catch (NodeException e) {
                         all.add(
                                 new SwitchoverReport.Check(
-                                        "checkpoint", false, e.getMessage() + "; ask again"));
+                                        "checkpoint", false, e.getMessage() + "; try again"));
                     }
                     site.looks().write(topology.primary(), new SiteNote.Answer(request.id(), all));
                 });

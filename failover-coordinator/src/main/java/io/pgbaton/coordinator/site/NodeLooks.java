@@ -140,7 +140,7 @@ final class NodeLooks implements AutoCloseable {
                 wait(left);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new StepGuard.LeadershipLost("interrupted while looking at the other site");
+                throw new StepGuard.LeadershipLost("interrupted while polling the sites' nodes");
             }
         }
     }
@@ -155,10 +155,10 @@ final class NodeLooks implements AutoCloseable {
                             (System.nanoTime() - hurriedUntil < 0 ? HURRIED : CALM).toNanos());
                 }
             } catch (NodeException e) {
-                LOG.debugf("no look node=%s cause=%s", node.name(), e.getMessage());
+                LOG.debugf("node poll failed node=%s cause=%s", node.name(), e.getMessage());
                 failed(node.name(), e.kind());
             } catch (RuntimeException e) {
-                LOG.debugf(e, "no look node=%s", node.name());
+                LOG.debugf(e, "node poll failed node=%s", node.name());
                 failed(node.name(), NodeException.Kind.SQL);
             }
             LockSupport.parkNanos(CALM.toNanos());

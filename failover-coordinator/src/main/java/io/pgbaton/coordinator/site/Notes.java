@@ -50,7 +50,7 @@ final class Notes {
                     notes.add(Json.read(String.valueOf(rows.get(row, "note")), kind));
                 }
             } catch (IllegalArgumentException e) {
-                LOG.debugf("note passed over cause=%s", e.getMessage());
+                LOG.debugf("skipped an unreadable site note cause=%s", e.getMessage());
             }
         }
         return notes;

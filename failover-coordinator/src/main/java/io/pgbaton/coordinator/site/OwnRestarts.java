@@ -31,7 +31,7 @@ final class OwnRestarts {
 
     /** Restarts a fenced node, which still runs as a primary but cannot acknowledge commits. */
     void fenced(String node) {
-        later(node, "was a primary, and still runs", "", Optional.empty());
+        later(node, "is a former primary that is still running", "", Optional.empty());
     }
 
     /** Restarts a standby that cannot follow the remote primary with its current data. */
@@ -42,10 +42,10 @@ final class OwnRestarts {
         boolean asks = copied && site.spec().rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC;
         later(
                 node,
-                "cannot follow the far primary with the data it has",
+                "cannot follow the primary at the other site with its current data",
                 copied ? " --reclone" : "",
                 asks
-                        ? Optional.of("rejoin.reclone of the cluster file says ask")
+                        ? Optional.of("rejoin.reclone is set to ask in the cluster file")
                         : Optional.empty());
     }
 
@@ -74,14 +74,14 @@ final class OwnRestarts {
                                                             .restart()
                                                             .run(site.spec().nodeOrThrow(node)));
                             LOG.infof(
-                                    "node %s: restarted node=%s trouble=%s",
+                                    "restart attempted because the node %s node=%s error=%s",
                                     ill, node, trouble.orElse("none"));
                             trouble.ifPresent(
                                     why ->
                                             Alert.ofNode(site.recovery(), node, ALERT)
                                                     .open(
                                                             "warning",
-                                                            "%s %s (%s): stop its PostgreSQL, run pgbaton node prepare --node %s --data FOLDER%s there, start it"
+                                                            "%s %s (%s): stop its PostgreSQL, run pgbaton node prepare --node %s --data DIRECTORY%s on that host, and start PostgreSQL again"
                                                                     .formatted(
                                                                             node, ill, why, node,
                                                                             option)));

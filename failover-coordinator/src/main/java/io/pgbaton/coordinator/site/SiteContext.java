@@ -80,7 +80,9 @@ record SiteContext(
                         work.run();
                     } catch (NodeException e) {
                         Logger.getLogger(SiteContext.class)
-                                .infof("not done what=%s cause=%s", what, e.getMessage());
+                                .infof(
+                                        "site maintenance task failed task=%s cause=%s",
+                                        what, e.getMessage());
                     }
                 });
     }

@@ -132,7 +132,7 @@ public final class SiteEngine implements Engine {
             refusals.tell(
                     Epoch.FIRST,
                     Veto.NOT_ADOPTABLE,
-                    "no node shows that site %s serves; the site with the primary is sites.first, and its file is applied first"
+                    "no node shows that site %s is active; sites.first must name the site with the primary, and the cluster file must be applied there first"
                             .formatted(sites.other()),
                     Map.of());
         }
@@ -180,7 +180,7 @@ public final class SiteEngine implements Engine {
         if (role != SiteReport.Role.SERVES && (role != SiteReport.Role.WAITS || unsure(role))) {
             home.refuse(
                     topology,
-                    "site %s does not serve; see pgbaton site status"
+                    "site %s is not the active site; see pgbaton site status"
                             .formatted(site.sites().here()));
         }
     }
@@ -190,7 +190,7 @@ public final class SiteEngine implements Engine {
         if (role == last) {
             return;
         }
-        LOG.infof("site=%s role=%s", site.sites().here(), role);
+        LOG.infof("site role changed site=%s role=%s", site.sites().here(), role);
         refusals = new Refusals(site.recovery(), site.book());
         if (role == SiteReport.Role.FOLLOWS) {
             home.close();
@@ -232,7 +232,7 @@ public final class SiteEngine implements Engine {
             refusals.tell(
                     open.epoch(),
                     Veto.SITE_WAITS,
-                    "the writes were handed to site %s, and nobody knows whether it has taken them; bring the link or its nodes back, or make sure that it does not serve and run here: pgbaton site take --force --reason TEXT"
+                    "this site handed over to site %s, but cannot determine whether that site took over; restore the link or that site's nodes, or make sure that it is not active and run here: pgbaton site take --force --reason TEXT"
                             .formatted(site.sites().other()),
                     against);
         }
@@ -243,7 +243,7 @@ public final class SiteEngine implements Engine {
             refusals.tell(
                     topology.epoch(),
                     Veto.SITE_WAITS,
-                    "site %s has begun to take the writes, and no primary is seen there; see pgbaton status at that site, or make sure that it does not serve and run here: pgbaton site take --force --reason TEXT"
+                    "site %s has begun to take over, but no primary is visible there; see pgbaton status at that site, or make sure that it is not active and run here: pgbaton site take --force --reason TEXT"
                             .formatted(site.sites().other()),
                     Map.of());
         }
@@ -264,7 +264,7 @@ public final class SiteEngine implements Engine {
             refusals.tell(
                     topology.epoch(),
                     Veto.SITE_WAITS,
-                    "site %s was down as a whole, and cannot ask site %s whether that serves; bring the link back, or make sure that it does not and run here: pgbaton site take --force --reason TEXT"
+                    "site %s had a complete outage, and cannot determine whether site %s is active; restore the link, or make sure that the other site is not active and run here: pgbaton site take --force --reason TEXT"
                             .formatted(site.sites().here(), site.sites().other()),
                     Map.of());
         }

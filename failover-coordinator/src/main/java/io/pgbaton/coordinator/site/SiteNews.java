@@ -96,9 +96,9 @@ final class SiteNews {
                 LOST,
                 !lost.isEmpty(),
                 "warning",
-                "a site that was replaced had commits that the other has not: "
+                "a replaced site had commits that the other site lacks: "
                         + String.join("; ", lost)
-                        + "; when that is seen to, run pgbaton site ack at the site of these nodes");
+                        + "; once you have dealt with them, run pgbaton site ack at the site of these nodes");
     }
 
     /**
@@ -130,7 +130,7 @@ final class SiteNews {
                 BOTH,
                 !here.isEmpty() && !there.isEmpty(),
                 "critical",
-                "%s at site %s and %s at site %s both take writes; the one of the earlier epoch is being fenced, and if this stays, stop it"
+                "%s at site %s and %s at site %s both accept writes (split brain); the node with the lower epoch is being fenced; if this alert persists, stop that node"
                         .formatted(
                                 String.join(", ", here),
                                 site.sites().here(),
@@ -155,12 +155,12 @@ final class SiteNews {
                     SILENT,
                     true,
                     follows ? "critical" : "warning",
-                    "no node of site %s answers; %s%s"
+                    "no node of site %s responds; %s%s"
                             .formatted(
                                     report.other(),
                                     complete(report),
                                     follows
-                                            ? "; if that site is lost, this one serves after pgbaton site take --force --reason TEXT, without what came later"
+                                            ? "; if that site is lost, make this site active with pgbaton site take --force --reason TEXT, which loses the commits that have not arrived here"
                                             : ""));
         }
     }
@@ -178,7 +178,7 @@ final class SiteNews {
                     LAGS,
                     !nodes.isEmpty(),
                     whole ? "critical" : "warning",
-                    "behind by more than sites.maxLag, or by nobody knows how much: "
+                    "replication lag exceeds sites.maxLag or is unknown on: "
                             + String.join(", ", nodes));
         }
     }
@@ -186,8 +186,9 @@ final class SiteNews {
     private static String complete(SiteReport report) {
         Instant until = report.completeUntil();
         return until == null
-                ? "what the site that follows has is not known"
-                : "the site that follows has all until " + until.truncatedTo(ChronoUnit.SECONDS);
+                ? "it is unknown up to what time the standby site's data is complete"
+                : "the standby site's data is complete up to "
+                        + until.truncatedTo(ChronoUnit.SECONDS);
     }
 
     private void stands(String name, boolean stands, String severity, String text) {

@@ -41,12 +41,14 @@ final class TakeOrders {
         SiteTake.Force force = order.force();
         if (order.expired(site.now())) {
             book.answer(
-                    order.ended(SiteTake.State.REFUSED, "nobody decided when it was asked for"));
+                    order.ended(
+                            SiteTake.State.REFUSED,
+                            "the request expired before a coordinator started it"));
         } else if (serves && !open) {
             book.answer(
                     order.ended(
                             SiteTake.State.DONE,
-                            "site %s serves%s: %s is the primary in epoch %s"
+                            "site %s is%s active: %s is the primary in epoch %s"
                                     .formatted(
                                             site.sites().here(),
                                             order.waiting() ? " already" : "",
@@ -57,7 +59,7 @@ final class TakeOrders {
                 book.answer(
                         order.ended(
                                 SiteTake.State.GIVEN_UP,
-                                "the newest epoch is %s, of %s (%s)"
+                                "the latest epoch is %s, with primary %s (%s)"
                                         .formatted(
                                                 topology.epoch(),
                                                 topology.primary(),
@@ -72,9 +74,9 @@ final class TakeOrders {
                     order.ended(
                             SiteTake.State.REFUSED,
                             role == SiteReport.Role.WAITS
-                                    ? "site %s cannot be asked; if it does not serve, say --force --reason TEXT"
+                                    ? "site %s is unreachable; if you are sure that it is not active, add --force --reason TEXT"
                                             .formatted(site.sites().other())
-                                    : "the writes are on their way already; see pgbaton site status"));
+                                    : "a switchover or failover is already in progress; see pgbaton site status"));
         }
     }
 
@@ -93,7 +95,7 @@ final class TakeOrders {
             return;
         }
         String why =
-                "site %s is to serve, forced by %s: %s"
+                "site %s forced to become active by %s: %s"
                         .formatted(site.sites().here(), order.author(), force.reason());
         LOG.warn(why);
         Epoch known = Collections.max(List.of(sight.newest(), site.standing(sight).theirs()));

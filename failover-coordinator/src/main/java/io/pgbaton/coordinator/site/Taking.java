@@ -92,7 +92,9 @@ final class Taking {
                                         SHUTDOWN);
                 Set<String> standbys = new TreeSet<>(still.candidates().keySet());
                 standbys.add(holder.getKey());
-                LOG.infof("takes the writes epoch=%s by=%s", claimed.get().epoch(), standbys);
+                LOG.infof(
+                        "taking over as the active site epoch=%s standbys=%s",
+                        claimed.get().epoch(), standbys);
                 taking.take(claimed.get(), standbys);
                 return true;
             }
@@ -154,7 +156,7 @@ final class Taking {
                                             new SwitchoverReport.Check(
                                                     "site " + site.sites().other(),
                                                     false,
-                                                    "no failover-coordinator answers there; see pgbaton status at that site"))));
+                                                    "no failover-coordinator responds at that site; run pgbaton status there"))));
         } catch (NodeException e) {
             checks.add(new SwitchoverReport.Check("link", false, String.valueOf(e.getMessage())));
         }
@@ -175,7 +177,7 @@ final class Taking {
                     new SiteTaking(site.recovery(), site.book(), site.sites())
                             .await(
                                     sight.newest(),
-                                    "to site %s, asked for by %s"
+                                    "to site %s, requested by %s"
                                             .formatted(site.sites().here(), order.author()));
             pools.await(
                     site.spec(),
@@ -202,14 +204,14 @@ final class Taking {
             giveUp(refused, followed);
         } else if (since.lasts(Journal.AWAITING, open.epoch()).compareTo(BATON) > 0) {
             giveUp(
-                    "site %s has not handed the writes over in time; if it still does, this site takes them"
+                    "site %s did not hand over in time; if it hands over later, this site will still become active"
                             .formatted(site.sites().other()),
                     followed);
         }
     }
 
     private void giveUp(String why, Topology followed) {
-        LOG.warnf("gave up waiting for the writes cause=%s", why);
+        LOG.warnf("site switchover aborted cause=%s", why);
         site.book().open().ifPresent(open -> site.recovery().tellAborted(open, "given-up", why));
         SiteBook book = site.book().site();
         book.stopAwaiting();

@@ -197,7 +197,7 @@ public final class MajorUpgrades {
         watch.over();
         answer(
                 order.left(
-                        "%s took over from %s, which the other side followed"
+                        "%s replaced %s as the primary, but the inactive side can replicate only from the old primary"
                                 .formatted(topology.primary(), order.publisher())));
     }
 
@@ -320,7 +320,9 @@ public final class MajorUpgrades {
         } catch (NodeException e) {
             // // Logging is enough: broken replication is detected from the slots, and rows that
             // were not compared are reported as unverified.
-            LOG.infof("major upgrade side=%s cause=%s", order.first(), e.getMessage());
+            LOG.infof(
+                    "major upgrade row comparison failed side=%s cause=%s",
+                    order.first(), e.getMessage());
         }
     }
 
@@ -344,11 +346,14 @@ public final class MajorUpgrades {
                 answer(
                         order().in(
                                         State.FOLLOWING,
-                                        "the sides did not change places: " + why(outcome)));
+                                        "the switch between the versions failed: " + why(outcome)));
             }
             return Optional.of(outcome);
         } catch (GivenUp e) {
-            answer(order.in(State.FOLLOWING, "the sides did not change places: " + e.getMessage()));
+            answer(
+                    order.in(
+                            State.FOLLOWING,
+                            "the switch between the versions failed: " + e.getMessage()));
             return Optional.empty();
         }
     }
@@ -358,7 +363,7 @@ public final class MajorUpgrades {
             case Outcome.GivenUp(String why) -> why;
             case Outcome.Open open -> open.reason() + "; see: pgbaton status";
             case Outcome.Refused refused -> String.join("; ", refused.nodes().values());
-            case Outcome.Sealed(Topology topology) -> topology.primary() + " takes the writes";
+            case Outcome.Sealed(Topology topology) -> topology.primary() + " is the primary";
         };
     }
 
@@ -439,7 +444,7 @@ public final class MajorUpgrades {
                                 }
                             } else {
                                 LOG.warnf(
-                                        "major upgrade step=%s cause=%s",
+                                        "major upgrade step failed step=%s cause=%s",
                                         name, trouble.getMessage());
                                 since.postpone(name, REST);
                                 say(order, OtherSideWatch.AGAIN + trouble.getMessage());

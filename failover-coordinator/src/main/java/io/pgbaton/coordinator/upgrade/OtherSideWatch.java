@@ -82,7 +82,7 @@ final class OtherSideWatch {
         }
         boolean lately = !since.isDue("stuck lately");
         if (since.lasts("stuck", lately ? order.id() : null).compareTo(LONG) > 0) {
-            open(stuck, order.publisher(), "more and more");
+            open(stuck, order.publisher(), "a growing amount");
         } else {
             alert.clear();
         }
@@ -104,7 +104,9 @@ final class OtherSideWatch {
         Duration silent = since.lasts("silent " + its.node(), works ? its.at() : null);
         return its.stuck()
                 ? its.node() + " " + its.doing()
-                : silent.compareTo(SILENT) > 0 ? its.node() + " has stopped working on it" : "";
+                : silent.compareTo(SILENT) > 0
+                        ? its.node() + " has stopped reporting progress"
+                        : "";
     }
 
     /**
@@ -125,7 +127,7 @@ final class OtherSideWatch {
             over();
             return order.left(
                     order.publisher()
-                            + " has no more what the other side would have to read next ("
+                            + " no longer has the WAL that the inactive side needs ("
                             + slots.lossCause()
                             + ")");
         }
@@ -141,7 +143,7 @@ final class OtherSideWatch {
     private void open(String trouble, String publisher, String held) {
         alert.open(
                 "critical",
-                "%s; %s keeps %s of its log for that, until its disk is full"
+                "%s; %s is retaining %s of WAL for the inactive side, and its disk will eventually fill up"
                         .formatted(trouble, publisher, held));
     }
 
@@ -159,12 +161,12 @@ final class OtherSideWatch {
         }
         if (since.lasts("unread", slots.unread().isEmpty() ? null : order.id()).compareTo(LONG)
                 > 0) {
-            return "%s does not read what %s writes; start %1$s, or see its log"
+            return "%s is not reading changes from %s; start %1$s, or see its log"
                     .formatted(order.first(), order.publisher());
         }
         boolean behind = Objects.requireNonNullElse(slots.behind(), 0L) > MUCH;
         return since.lasts("confirmed", behind ? slots.confirmed() : null).compareTo(HANGS) > 0
-                ? "%s has taken nothing of what %s writes for %d minutes; see its log, and who holds locks there"
+                ? "%s has applied no changes from %s for %d minutes; see its log, and check for blocking locks there"
                         .formatted(order.first(), order.publisher(), HANGS.toMinutes())
                 : "";
     }

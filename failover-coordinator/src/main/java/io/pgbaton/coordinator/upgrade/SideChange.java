@@ -150,7 +150,10 @@ public final class SideChange {
                 times.ended("followed", null);
                 Lsn marker = new Marking(there).write(next, rule);
                 if (!new Marking(there).acknowledged(next, rule, marker)) {
-                    throw new GivenUp("too few standbys of " + order.first() + " have it all");
+                    throw new GivenUp(
+                            "too few standbys of "
+                                    + order.first()
+                                    + " have acknowledged the latest changes");
                 }
             } catch (GivenUp | NodeException | PromiseForbids e) {
                 return takeBack(journal, e);
@@ -196,7 +199,9 @@ public final class SideChange {
                 try {
                     side.follow(name);
                 } catch (NodeException e) {
-                    LOG.warnf("major upgrade tries that again cause=%s", e.getMessage());
+                    LOG.warnf(
+                            "major upgrade failed to return the inactive side to follower mode, will retry cause=%s",
+                            e.getMessage());
                 }
             }
         }
@@ -238,7 +243,7 @@ public final class SideChange {
             throws NodeException, GivenUp {
         if (context.spec().backup() != null && to.archiveCommand().equals(from.archiveCommand())) {
             throw new GivenUp(
-                    "both versions have the same archive_command, and need places of their own (major-upgrade.md#backups)");
+                    "both versions have the same archive_command, but each needs its own archive location (major-upgrade.md#backups)");
         }
     }
 
@@ -276,7 +281,8 @@ public final class SideChange {
                 "select current_setting('synchronous_standby_names') = "
                         + Sql.literal(rule.names().value());
         if (!Poll.within(context.timing().step()).until(() -> next.execute(loaded).isTrue())) {
-            throw new GivenUp(rule.primary() + " did not load its rule in time");
+            throw new GivenUp(
+                    rule.primary() + " did not load the new synchronous_standby_names in time");
         }
         if (!new Confirmation(there).streaming(next, rule.voters())) {
             throw new GivenUp(
@@ -292,9 +298,9 @@ public final class SideChange {
         from.mark(mark);
         if (!deadline.poll().until(() -> to.without(mark).isEmpty())) {
             throw new GivenUp(
-                    "the other side is behind in "
+                    "replication to the inactive side is lagging in "
                             + String.join(", ", to.without(mark))
-                            + "; try again once it has caught up: pgbaton major-upgrade status");
+                            + "; try again once it has caught up, see pgbaton major-upgrade status");
         }
     }
 
@@ -316,7 +322,7 @@ public final class SideChange {
                                 next.execute(
                                                 "select ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int")
                                         .single()));
-        String why = "moved to PostgreSQL %d by %s".formatted(order.other(), order.orderer());
+        String why = "switched to PostgreSQL %d by %s".formatted(order.other(), order.orderer());
         Topology topology = Sealing.topology(context, rule, timeline, why);
         MajorUpgrade exchanged = order.exchanged(left.yaml(), since, why);
         Journal opening =

@@ -82,7 +82,7 @@ final class SideNodes {
                             + (its != null && !turned
                                     ? " " + its.doing()
                                     : trouble == null
-                                            ? " is to be restarted"
+                                            ? " is waiting to be restarted"
                                             : " cannot be restarted: " + trouble));
         }
         return String.join("; ", waits);
@@ -100,7 +100,7 @@ final class SideNodes {
                     .ifPresent(
                             why ->
                                     keep.add(
-                                            "the data of %s are there still, delete them on %s: %s"
+                                            "the data of %s was not deleted, delete it manually on %s: %s"
                                                     .formatted(node.name(), node.host(), why)));
         }
         return String.join("; ", keep);
@@ -139,7 +139,7 @@ final class SideNodes {
                 () -> {
                     Optional<String> trouble = restarts.apply(other).run(node);
                     LOG.infof(
-                            "restarted for a major upgrade node=%s trouble=%s",
+                            "restart attempted for a major upgrade node=%s error=%s",
                             node.name(), trouble.orElse("none"));
                     trouble.ifPresentOrElse(
                             why -> troubles.put(turn, why), () -> troubles.remove(turn));

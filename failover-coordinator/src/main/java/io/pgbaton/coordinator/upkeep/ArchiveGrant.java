@@ -51,14 +51,16 @@ final class ArchiveGrant {
                 alert.clear();
             }
         } catch (NodeException e) {
-            LOG.warnf("not let archive node=%s cause=%s", topology.primary(), e.getMessage());
+            LOG.warnf(
+                    "failed to enable WAL archiving node=%s cause=%s",
+                    topology.primary(), e.getMessage());
             if (e.kind() == NodeException.Kind.SQL) {
                 alert.open(
                         "critical",
                         topology.primary()
-                                + " may not archive, and keeps its WAL until it may: "
+                                + " could not be permitted to archive WAL, and retains its WAL in the meantime: "
                                 + e.getMessage()
-                                + "; run the grants of backups");
+                                + "; run grants-backup.sql on the primary");
             }
         }
     }
@@ -80,7 +82,7 @@ final class ArchiveGrant {
             }
             context.guard().check(step);
             permit.write(wanted);
-            LOG.infof("archives node=%s epoch and timeline=%s", node.name(), wanted);
+            LOG.infof("WAL archiving enabled node=%s permit=%s", node.name(), wanted);
             return true;
         }
     }

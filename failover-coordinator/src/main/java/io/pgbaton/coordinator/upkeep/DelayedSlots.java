@@ -56,7 +56,7 @@ final class DelayedSlots {
                     maintain(access, node, evidence);
                 } catch (NodeException e) {
                     LOG.debugf(
-                            "slots for delayed standbys not maintained node=%s cause=%s",
+                            "failed to maintain the slots for delayed standbys node=%s cause=%s",
                             node.name(), e.getMessage());
                 }
             }

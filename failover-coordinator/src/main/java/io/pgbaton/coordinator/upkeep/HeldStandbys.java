@@ -140,7 +140,7 @@ final class HeldStandbys {
         } else if (past || standby.end() == HeldLog.End.UNKNOWN) {
             Optional<String> trouble = context.restart().run(context.spec().nodeOrThrow(node));
             LOG.infof(
-                    "restarted held standby node=%s end=%s trouble=%s",
+                    "restart attempted for a delayed or paused standby node=%s end=%s error=%s",
                     node, standby.end(), trouble.orElse("none"));
             restarts.put(
                     node,

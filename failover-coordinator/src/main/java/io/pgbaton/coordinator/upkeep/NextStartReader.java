@@ -155,7 +155,7 @@ final class NextStartReader {
         return added.stream()
                 .map(
                         library ->
-                                "shared_preload_libraries: no extension %s is installed (if the library is, run grants.sql again, so that it can be found)"
+                                "shared_preload_libraries: no extension %s is installed (if the library exists, run grants.sql again so that pgbaton can find it)"
                                         .formatted(library))
                 .toList();
     }

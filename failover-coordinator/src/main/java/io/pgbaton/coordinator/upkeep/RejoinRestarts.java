@@ -44,14 +44,16 @@ final class RejoinRestarts {
 
     /** The reason why a node must be restarted. */
     private enum Ill {
-        FENCED("is fenced and still runs", ""),
+        FENCED("is fenced but still running", ""),
         /**
          * The node is fenced, and the epoch cannot be sealed without it. Before the seal its data
          * may be the last copy, so it is re-cloned next to that data, never rewound.
          */
-        NEEDED("is fenced, and the new primary serves nobody without it", " --reclone"),
-        HALF("was killed in mid-promotion, and runs as a primary", ""),
-        OFF_LINE("cannot follow the primary with the data it has", " --reclone");
+        NEEDED(
+                "is fenced, and the new primary cannot serve clients until this node rejoins",
+                " --reclone"),
+        HALF("was killed in mid-promotion, and is running as a primary", ""),
+        OFF_LINE("cannot follow the primary with its current data", " --reclone");
 
         private final String told;
         private final String option;
@@ -145,7 +147,7 @@ final class RejoinRestarts {
     private void restart(Epoch epoch, ClusterSpec.Node node, Ill ill) {
         Optional<String> trouble = restart(node, ill);
         LOG.infof(
-                "node %s: restarted node=%s epoch=%s trouble=%s",
+                "restart attempted because the node %s node=%s epoch=%s error=%s",
                 ill.told, node.name(), epoch, trouble.orElse("none"));
         trouble.ifPresent(why -> alert(node.name(), ill, why));
     }
@@ -154,11 +156,12 @@ final class RejoinRestarts {
         ClusterSpec spec = context.spec();
         boolean asks = spec.rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC;
         if (ill == Ill.OFF_LINE && asks) {
-            return Optional.of("rejoin.reclone of the cluster file says ask");
+            return Optional.of("rejoin.reclone is set to ask in the cluster file");
         }
         Optional<String> trouble = context.restart().run(node);
         return trouble.isEmpty() && ill == Ill.NEEDED && asks
-                ? Optional.of("rejoin.reclone says ask, so pgbaton node prepare waits there")
+                ? Optional.of(
+                        "rejoin.reclone is set to ask, so pgbaton node prepare is waiting on that host")
                 : trouble;
     }
 
@@ -166,7 +169,7 @@ final class RejoinRestarts {
         Alert.ofNode(context, node, ALERT)
                 .open(
                         "warning",
-                        "%s %s (%s): stop its PostgreSQL, run pgbaton node prepare --node %s --data FOLDER%s there, start it"
+                        "%s %s (%s): stop its PostgreSQL, run pgbaton node prepare --node %s --data DIRECTORY%s on that host, and start PostgreSQL again"
                                 .formatted(node, ill.told, why, node, ill.option));
     }
 }

@@ -66,7 +66,7 @@ final class RejoinedNodes {
                 }
             }
         } catch (StoreUnavailable e) {
-            LOG.debugf("arrivals not told yet cause=%s", e.getMessage());
+            LOG.debugf("failed to publish rejoined nodes, will retry cause=%s", e.getMessage());
             untold = true;
         }
     }

@@ -56,7 +56,7 @@ final class RestartRuns {
                         () -> {
                             Optional<String> trouble = restart.run(node);
                             LOG.infof(
-                                    "restarted node=%s trouble=%s",
+                                    "restart attempted for a rolling restart node=%s error=%s",
                                     node.name(), trouble.orElse("none"));
                             run.ended = Optional.of(new Ended(System.nanoTime(), trouble));
                         });

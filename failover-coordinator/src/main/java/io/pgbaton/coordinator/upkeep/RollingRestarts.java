@@ -114,7 +114,7 @@ public final class RollingRestarts {
         }
         List<Stop> stops = plan.stops(request.node());
         if (stops.isEmpty() && !request.dryRun()) {
-            end(request, State.DONE, "no setting waits for a restart");
+            end(request, State.DONE, "no setting is pending a restart");
             return;
         }
         Optional<String> bound = book.requests().majorUpgrade().flatMap(MajorUpgrade::binds);
@@ -176,7 +176,7 @@ public final class RollingRestarts {
     private Optional<String> objection(
             RestartRequest request, Judgement judgement, RestartPlan plan) {
         if (request.expired(now())) {
-            return Optional.of("nobody decided when it was asked for");
+            return Optional.of("the request expired before a coordinator started it");
         }
         String node = request.node();
         if (node != null && context.spec().node(node).isEmpty()) {
@@ -207,7 +207,7 @@ public final class RollingRestarts {
     /** Starts this node's turn once the primary is healthy and all standbys are in sync. */
     private void next(RestartRequest request, Stop stop, Judgement judgement, RestartPlan plan) {
         if (stop.moves() != stop.node().equals(plan.topology().primary())) {
-            end(request, State.STOPPED, "the role moved to " + plan.topology().primary());
+            end(request, State.STOPPED, "the primary changed to " + plan.topology().primary());
             return;
         }
         Optional<String> unwell = unwell(judgement, plan);
@@ -232,7 +232,7 @@ public final class RollingRestarts {
 
     private void restarted(RestartRequest request, Stop stop, RestartPlan plan) {
         if (stop.node().equals(plan.topology().primary())) {
-            end(request, State.STOPPED, "the role moved to " + stop.node());
+            end(request, State.STOPPED, "the primary changed to " + stop.node());
             return;
         }
         Optional<RestartRuns.Ended> ended =
@@ -259,7 +259,7 @@ public final class RollingRestarts {
         Optional<SwitchoverRequest> last = book.requests().switchover();
         boolean own = last.filter(s -> s.id().equals(request.id())).isPresent();
         if (!own && last.filter(s -> !s.over()).isPresent()) {
-            waitOrStop(request, stop, "another switchover was asked for by " + last.get().author());
+            waitOrStop(request, stop, "another switchover was requested by " + last.get().author());
         } else if (!own) {
             String author = request.author() + ", for a restart";
             checked(request, request.stops(), plan)
@@ -274,7 +274,10 @@ public final class RollingRestarts {
                                             now()))
                     .ifPresent(book.requests()::answer);
         } else if (!last.get().over()) {
-            waitOrStop(request, stop, "the switchover away from " + stop.node() + " does not end");
+            waitOrStop(
+                    request,
+                    stop,
+                    "the switchover away from " + stop.node() + " did not finish in time");
         } else if (last.get().state() != SwitchoverRequest.State.DONE) {
             end(
                     request,
@@ -298,7 +301,8 @@ public final class RollingRestarts {
         }
         runs.forget(stop.node());
         RestartRequest stepped = request.stepped(Step.BACK, now());
-        LOG.infof("back in sync node=%s restart=%s", stop.node(), stepped.state());
+        LOG.infof(
+                "node back in sync after restart node=%s restart=%s", stop.node(), stepped.state());
         book.requests().answer(stepped);
     }
 

@@ -49,7 +49,7 @@ public final class RuleChange {
         boolean changes = !next.equals(topology.rule());
         if (changes && pending != null && !next.equals(pending)) {
             throw new IllegalArgumentException(
-                    "the rule is being changed to " + pending + ", not to " + next);
+                    "the quorum rule is being changed to " + pending + ", not to " + next);
         }
         if (changes && pending == null) {
             book.write(topology.withPending(next));

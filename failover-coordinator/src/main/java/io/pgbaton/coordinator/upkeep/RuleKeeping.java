@@ -129,13 +129,13 @@ final class RuleKeeping {
         try {
             Promise promise = new Promise(topology.epoch(), book.token());
             boolean done = new RuleChange(context.access(promise), book).to(topology, next, why);
-            LOG.infof("rule %s rule=%s", done ? "in force" : "not confirmed", next);
+            LOG.infof("quorum rule %s rule=%s", done ? "applied" : "not confirmed", next);
             if (done) {
                 book.topology().ifPresent(context::tellTopology);
             }
             return done;
         } catch (NodeException | PromiseForbids e) {
-            LOG.warnf("rule not changed rule=%s cause=%s", next, e.getMessage());
+            LOG.warnf("failed to change the quorum rule rule=%s cause=%s", next, e.getMessage());
             return false;
         }
     }

@@ -186,16 +186,19 @@ public final class StreamingMaintenance implements AutoCloseable {
     private void fence(Promise promise, String node) {
         try {
             LOG.warnf(
-                    "stray primary: %s",
+                    "stray primary detected fenced=%s",
                     new SqlFence(context.access(promise)).fence(node, chores::wanted));
-            Alert.ofNode(context, node, STRAY)
-                    .open("critical", node + " took writes although it is not the primary: fenced");
-        } catch (NodeException e) {
-            LOG.warnf("stray primary not fenced node=%s cause=%s", node, e.getMessage());
             Alert.ofNode(context, node, STRAY)
                     .open(
                             "critical",
-                            "%s takes writes although it is not the primary, and cannot be fenced (%s): stop it, or cut it off from clients"
+                            node
+                                    + " accepted writes although it is not the primary, and has been fenced");
+        } catch (NodeException e) {
+            LOG.warnf("failed to fence stray primary node=%s cause=%s", node, e.getMessage());
+            Alert.ofNode(context, node, STRAY)
+                    .open(
+                            "critical",
+                            "%s accepts writes although it is not the primary, and cannot be fenced (%s): stop it, or isolate it from clients"
                                     .formatted(node, e.getMessage()));
         }
     }
@@ -214,8 +217,8 @@ public final class StreamingMaintenance implements AutoCloseable {
             return;
         }
         LOG.infof(
-                "standby without upstream node=%s %s",
-                node, objection == null ? "sent to " + topology.primary() : objection);
+                "repair of standby without upstream node=%s result=%s",
+                node, objection == null ? "repointed to " + topology.primary() : objection);
     }
 
     @Override

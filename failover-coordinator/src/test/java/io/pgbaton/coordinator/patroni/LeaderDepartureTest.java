@@ -42,7 +42,7 @@ class LeaderDepartureTest {
 
         // When, Then
         assertThat(departure().map(LeaderDeparture::reason))
-                .contains("Patroni gave the lead to pg2");
+                .contains("Patroni's new leader is pg2");
     }
 
     @Test
@@ -82,7 +82,7 @@ class LeaderDepartureTest {
 
         // When, Then
         assertThat(departure().map(LeaderDeparture::reason).orElse(""))
-                .contains("gave the lead back");
+                .contains("is no longer Patroni's leader");
     }
 
     @Test
@@ -91,7 +91,7 @@ class LeaderDepartureTest {
         evidence = seen(node(false, 4));
 
         // When, Then
-        assertThat(departure().map(LeaderDeparture::reason).orElse("")).contains("promoted anew");
+        assertThat(departure().map(LeaderDeparture::reason).orElse("")).contains("promoted again");
     }
 
     private Optional<LeaderDeparture> departure() {

@@ -63,7 +63,8 @@ class PatroniEngineTest {
                                         .singleElement()
                                         .extracting(event -> ((AlertOpened) event).text())
                                         .asString()
-                                        .contains("pg2 leads, and does not let m in: no entry"));
+                                        .contains(
+                                                "pg2 is Patroni's leader, but rejects the login of m: no entry"));
 
         // When
         letsIn = true;

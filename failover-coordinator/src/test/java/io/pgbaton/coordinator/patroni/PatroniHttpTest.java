@@ -81,7 +81,7 @@ class PatroniHttpTest {
     @CsvSource({
         "401, not authenticated,           correct spec.patroni.api",
         "403, Access is denied,            restapi.allowlist",
-        "403, client certificate required, name certificate and key in spec.patroni"
+        "403, client certificate required, set spec.patroni.certificate and key"
     })
     void shouldTellAWrongLoginFromWhatElseKeepsItOut(int status, String said, String advice)
             throws IOException {

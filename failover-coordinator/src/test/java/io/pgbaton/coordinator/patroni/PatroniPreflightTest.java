@@ -63,7 +63,7 @@ class PatroniPreflightTest {
         patroni.keys.put("config", "{\"pause\":true}");
 
         // When, Then
-        assertThat(objections("pg2")).isEqualTo("is paused; patronictl resume");
+        assertThat(objections("pg2")).isEqualTo("Patroni is paused; run patronictl resume");
     }
 
     private String objections(@Nullable String wanted) {

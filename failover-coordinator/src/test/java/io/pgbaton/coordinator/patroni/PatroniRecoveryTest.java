@@ -67,7 +67,8 @@ class PatroniRecoveryTest {
         Found found = look();
 
         // Then
-        assertThat(why(found)).isEqualTo("nobody has Patroni's leader key; see patronictl list");
+        assertThat(why(found))
+                .isEqualTo("no member holds Patroni's leader key; see patronictl list");
     }
 
     @Test
@@ -77,7 +78,7 @@ class PatroniRecoveryTest {
 
         // Then
         assertThat(why(found))
-                .startsWith("pg1 still has Patroni's leader key (dead: refused); ")
+                .startsWith("pg1 still holds Patroni's leader key (dead: refused); ")
                 .endsWith("see patronictl list");
     }
 

@@ -49,7 +49,7 @@ class WriteProofTest {
         Answer answer = proof.ask(PG2);
 
         // Then
-        assertThat(why(answer)).startsWith("pg2 leads, and takes no writes");
+        assertThat(why(answer)).startsWith("pg2 is Patroni's leader, but accepts no writes");
     }
 
     @Test
@@ -66,7 +66,7 @@ class WriteProofTest {
 
         // Then
         assertThat(why(answer))
-                .contains("does not let m in: password authentication failed for user \"m\"")
+                .contains("rejects the login of m: password authentication failed for user \"m\"")
                 .contains("pg_hba.conf");
     }
 
@@ -79,7 +79,7 @@ class WriteProofTest {
         Answer answer = proof.ask(PG2);
 
         // Then
-        assertThat(why(answer)).contains("does not answer: nothing within 1000 ms");
+        assertThat(why(answer)).contains("does not respond: nothing within 1000 ms");
     }
 
     private static String why(Answer answer) {

@@ -73,7 +73,7 @@ class ContinuationTest {
                         refused -> {
                             assertThat(refused.veto()).isEqualTo(Veto.CANDIDATE_LOST);
                             assertThat(refused.nodes().get("r2"))
-                                    .contains("was chosen with a log up to 0/3000000");
+                                    .contains("was chosen with WAL up to 0/3000000");
                         });
         assertThat(fixture.r2.standby).isTrue();
         assertThat(fixture.book.open()).isPresent();
@@ -160,7 +160,7 @@ class ContinuationTest {
                         refused ->
                                 assertThat(refused.nodes().get("r2"))
                                         .isEqualTo(
-                                                "was promoted, and not from 0/3000000 on"
+                                                "was promoted, but not from the expected WAL position 0/3000000 on"
                                                         + " timeline 1"));
         assertThat(fixture.r2.altered).noneMatch(sql -> sql.contains("synchronous_standby_names"));
     }

@@ -70,7 +70,7 @@ class HostCommandTest {
         assertThat(result)
                 .isEqualTo(
                         new HostCommand.Result(
-                                HostCommand.End.FAILED, "ended with status 5: no such unit"));
+                                HostCommand.End.FAILED, "exited with status 5: no such unit"));
         ProcessHandle left =
                 ProcessHandle.of(Long.parseLong(Files.readString(server).strip())).orElseThrow();
         assertThat(left.isAlive()).isTrue();
@@ -124,10 +124,10 @@ class HostCommandTest {
         // Then
         assertThat(results)
                 .containsExactly(
-                        new HostCommand.Result(HostCommand.End.DONE, "ended with status 0"),
+                        new HostCommand.Result(HostCommand.End.DONE, "exited with status 0"),
                         new HostCommand.Result(
                                 HostCommand.End.NOT_STARTED,
-                                "sh is not in this coordinator's pgbaton.programs"));
+                                "sh is not allowed by this coordinator's setting pgbaton.programs"));
         assertThat(command(LONG, "sh", "-c", "true").run().trouble()).isEmpty();
     }
 

@@ -52,7 +52,7 @@ class LeaseGuardTest {
         // When, Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
                 .isThrownBy(() -> guard.check(Duration.ofMillis(800)))
-                .withMessage("the lease lasts 1799 ms more, too short for a step");
+                .withMessage("the decider's lease expires in 1799 ms, too soon for the next step");
     }
 
     private static StepGuard guard(long left, long margin) {

@@ -131,7 +131,7 @@ class RecoveryRefusalTest {
                         Outcome.Open.class,
                         refused ->
                                 assertThat(refused.nodes().get("r3"))
-                                        .containsAnyOf("in time", "silent", "would not pause"));
+                                        .containsAnyOf("in time", "silent", "did not pause"));
         assertThat(fixture.r2.standby && fixture.r3.standby).isTrue();
     }
 

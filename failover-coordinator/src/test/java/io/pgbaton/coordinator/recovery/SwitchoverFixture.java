@@ -126,6 +126,6 @@ final class SwitchoverFixture {
         assertThat(r1.readOnly()).isFalse();
         assertThat(book.open()).isEmpty();
         assertThat(record().outcome()).isEqualTo(EpochRecord.Outcome.READOPTED);
-        assertThat(aborted()).startsWith("r1 takes the writes again: ");
+        assertThat(aborted()).startsWith("r1 accepts writes again: ");
     }
 }

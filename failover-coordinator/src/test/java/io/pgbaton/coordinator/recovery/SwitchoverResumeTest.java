@@ -69,7 +69,7 @@ class SwitchoverResumeTest {
         Outcome outcome = fixture.resume();
 
         // Then
-        assertThat(why(outcome)).contains("its decider was lost");
+        assertThat(why(outcome)).contains("the active coordinator failed or lost its lease");
         fixture.assertTakenBack();
     }
 
@@ -139,7 +139,7 @@ class SwitchoverResumeTest {
         Outcome outcome = fixture.resume();
 
         // Then
-        assertThat(why(outcome)).contains("its decider was lost");
+        assertThat(why(outcome)).contains("the active coordinator failed or lost its lease");
         fixture.assertTakenBack();
     }
 

@@ -39,7 +39,7 @@ class SwitchoverRollbackTest {
 
         // Then
         assertThat(why(outcome))
-                .contains("does not end: pid 42, user app", "--drain-timeout", "--terminate");
+                .contains("is still running: pid 42, user app", "--drain-timeout", "--terminate");
         fixture.assertTakenBack();
     }
 
@@ -67,7 +67,7 @@ class SwitchoverRollbackTest {
         Outcome outcome = fixture.begin();
 
         // Then
-        assertThat(why(outcome)).contains("r2 has not flushed up to");
+        assertThat(why(outcome)).contains("r2 has not flushed WAL up to");
         fixture.assertTakenBack();
     }
 
@@ -81,7 +81,7 @@ class SwitchoverRollbackTest {
         Outcome outcome = fixture.begin();
 
         // Then
-        assertThat(why(outcome)).contains("clients of r1 did not end");
+        assertThat(why(outcome)).contains("client sessions on r1 did not exit");
         fixture.assertTakenBack();
     }
 

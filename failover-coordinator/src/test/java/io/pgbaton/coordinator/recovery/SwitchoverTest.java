@@ -77,7 +77,7 @@ class SwitchoverTest {
         Outcome outcome = fixture.begin();
 
         // Then
-        assertThat(why(outcome)).contains("does not end: pid 42, user app");
+        assertThat(why(outcome)).contains("is still running: pid 42, user app");
         assertThat(fixture.book.epochs()).noneMatch(record -> record.epoch().equals(NEXT));
     }
 

@@ -48,7 +48,7 @@ class SideNodesTest {
 
         // Then
         assertThat(nodes.waitsFor(finished, SIDE, only(Step.REMOVED), Step.REMOVED))
-                .isEqualTo("pg1-18 is to be restarted");
+                .isEqualTo("pg1-18 is waiting to be restarted");
         assertThat(restarted).containsExactly("pg1-18");
         assertThat(nodes.waitsFor(finished, SIDE, told(Step.WORKING), Step.REMOVED))
                 .isEqualTo("pg1-18 deletes its data");
@@ -74,7 +74,7 @@ class SideNodesTest {
         assertThat(nodes.waitsFor(cancelled, SIDE, told, Step.REMOVED)).isEmpty();
         assertThat(nodes.keep(cancelled, SIDE, told))
                 .isEqualTo(
-                        "the data of pg1-18 are there still, delete them on host1: no route to host1");
+                        "the data of pg1-18 was not deleted, delete it manually on host1: no route to host1");
     }
 
     /** The new version's servers cannot be set up without all of their nodes. */

@@ -173,7 +173,7 @@ class RejoinRestartsTest {
                         AlertOpened.class,
                         alert ->
                                 assertThat(alert.text())
-                                        .contains("--node pg1 --data FOLDER --reclone"));
+                                        .contains("--node pg1 --data DIRECTORY --reclone"));
     }
 
     /** H5: the voter has more WAL than the candidate, and its acknowledgement is needed. */
@@ -271,8 +271,8 @@ class RejoinRestartsTest {
                         alert ->
                                 assertThat(alert.text())
                                         .contains(
-                                                "pg3 cannot follow the primary with the data it has",
-                                                "--node pg3 --data FOLDER --reclone"));
+                                                "pg3 cannot follow the primary with its current data",
+                                                "--node pg3 --data DIRECTORY --reclone"));
         assertThat(folder).isEmptyDirectory();
     }
 

@@ -152,7 +152,7 @@ class RollingRestartsTest {
 
         // Then
         assertThat(request().answer())
-                .isEqualTo("pg3 was not restarted: restart.command ended with status 1");
+                .isEqualTo("pg3 was not restarted: restart.command exited with status 1");
     }
 
     @Test
@@ -249,7 +249,7 @@ class RollingRestartsTest {
 
         // Then
         assertThat(request().state()).isEqualTo(State.DONE);
-        assertThat(request().answer()).isEqualTo("no setting waits for a restart");
+        assertThat(request().answer()).isEqualTo("no setting is pending a restart");
     }
 
     @ParameterizedTest
