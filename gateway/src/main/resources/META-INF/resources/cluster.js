@@ -49,7 +49,7 @@ function alerts(status) {
     'li.' + alert.severity,
     element('b', alert.severity), ' ', element('code', alert.alert), ' ', alert.text,
     element('small', ' since ' + day(alert.since) + ' (' + ago(alert.since, status.at) + '); ',
-      having(element('a', 'what to do'), {href: 'docs/' + alert.runbook})),
+      having(element('a', 'runbook'), {href: 'docs/' + alert.runbook})),
   )));
 }
 
@@ -62,18 +62,18 @@ function remarks(status) {
   const lines = [];
   const {hold, switchover, failover, restart, majorUpgrade, refusal} = status;
   if (hold) {
-    lines.push('Automatic failovers are held by ' + hold.author + (hold.until ? ' until ' + day(hold.until) : ' until released')
-      + ': ' + hold.reason + (hold.kind === 'AFTER_FAILOVER' ? '' : '; pgbaton release ends it'));
+    lines.push('Automatic failovers were put on hold by ' + hold.author + (hold.until ? ' until ' + day(hold.until) : ' until released')
+      + ': ' + hold.reason + (hold.kind === 'AFTER_FAILOVER' ? '' : '; to end the hold, run pgbaton release'));
   }
   if (switchover) {
-    lines.push('Switchover' + (switchover.to ? ' to ' + switchover.to : '') + ' asked for by ' + switchover.author
-      + (switchover.notBefore ? ', not before ' + day(switchover.notBefore) : ''));
+    lines.push('Switchover' + (switchover.to ? ' to ' + switchover.to : '') + ' requested by ' + switchover.author
+      + (switchover.notBefore ? ', scheduled for ' + day(switchover.notBefore) : ''));
   }
   if (failover) {
-    lines.push('Failover' + (failover.to ? ' to ' + failover.to : '') + ' ordered by ' + failover.author);
+    lines.push('Failover' + (failover.to ? ' to ' + failover.to : '') + ' forced by ' + failover.author);
   }
   if (restart) {
-    lines.push('Rolling restart, asked for by ' + restart.author);
+    lines.push('Rolling restart requested by ' + restart.author);
   }
   if (majorUpgrade) {
     lines.push('Major upgrade: ' + majorUpgrade.text);
@@ -82,9 +82,9 @@ function remarks(status) {
     Object.keys(refusal.nodes).sort().forEach((node) => lines.push(node + ': ' + refusal.nodes[node]));
   }
   status.vantages.filter((seen) => seen.alive.length === 0)
-    .forEach((seen) => lines.push('No health-monitor runs at vantage ' + seen.vantage));
+    .forEach((seen) => lines.push('No health-monitor is running at vantage ' + seen.vantage));
   Object.keys(status.toReclone).sort()
-    .forEach((node) => lines.push(node + ' left the line in epoch ' + status.toReclone[node] + ' and is to be recloned'));
+    .forEach((node) => lines.push(node + ' diverged from the primary\'s timeline in epoch ' + status.toReclone[node] + ' and must be re-cloned'));
   lines.push(...status.notes);
   return lines.length === 0 ? null : element('ul.remarks', lines.map((line) => element('li', line)));
 }
@@ -101,7 +101,7 @@ function otherSite(status) {
   }
   return element('ul.remarks', site.nodes.filter((node) => node.site === site.other).map((node) => element(
     'li', element('b', node.node), ' at site ' + node.site + ': ' + node.state
-      + (node.completeUntil ? ', complete until ' + clock(node.completeUntil) : '') + '; as of ' + clock(site.at),
+      + (node.completeUntil ? ', data complete up to ' + clock(node.completeUntil) : '') + '; as of ' + clock(site.at),
   )));
 }
 
@@ -143,5 +143,5 @@ function facts(status) {
     return null;
   }
   return element('p.facts', 'Epoch ' + topology.epoch + ' since ' + day(topology.since) + ' (' + ago(topology.since, status.at) + '): '
-    + topology.why + '. Decided by ' + (status.decider ? status.decider.id : 'nobody') + '; as of ' + clock(status.at) + '.');
+    + topology.why + '. Active failover-coordinator: ' + (status.decider ? status.decider.id : 'none') + '; as of ' + clock(status.at) + '.');
 }

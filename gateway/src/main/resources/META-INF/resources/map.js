@@ -57,7 +57,7 @@ function box(node, status, minutes) {
  */
 function clients(pool) {
   return element('div.pool' + (pool.state === 'serving' ? '' : '.odd'),
-    'Clients by ', element('b', pool.pool), ' (' + pool.type + '): ' + pool.state);
+    'Clients via pool ', element('b', pool.pool), ' (' + pool.type + '): ' + pool.state);
 }
 
 /**
@@ -67,7 +67,7 @@ function clients(pool) {
 function lag(node) {
   const behind = node.lagBytes || 0;
   const seconds = node.lagSeconds === undefined || behind === 0 ? '' : ', ' + Math.max(0, node.lagSeconds).toFixed(1) + ' s';
-  return behind === 0 ? 'has everything' : size(behind) + seconds + ' behind';
+  return behind === 0 ? 'caught up' : size(behind) + seconds + ' behind';
 }
 
 /**

@@ -39,7 +39,7 @@ function follow() {
 function show(now) {
   const fresh = element('main', outages(now),
     now.clusters.length === 0 && now.etcd
-      ? element('p.empty', 'No cluster is declared yet: pgbaton apply -f cluster.yaml') : null,
+      ? element('p.empty', 'No cluster is declared yet. To add one, run: pgbaton apply -f cluster.yaml') : null,
     now.clusters.map(cluster), receivers(now), events(now));
   fresh.id = 'page';
   become(page, fresh);
@@ -54,11 +54,12 @@ function show(now) {
 function outages(now) {
   const lines = [];
   if (!now.etcd) {
-    lines.push('etcd does not answer this gateway; what the health-monitors see is shown. Start its members, or correct'
-      + ' pgbaton.etcd.endpoints.');
+    lines.push('This gateway cannot reach etcd, so it shows only what the health-monitors observe.'
+      + ' Start the etcd members, or correct pgbaton.etcd.endpoints.');
   }
   if (!now.kafka) {
-    lines.push('Kafka does not answer: the events below are old; everything else is not. Start it, or correct kafka.bootstrap.servers.');
+    lines.push('Kafka is unreachable: the events below are out of date, but everything else is current.'
+      + ' Start Kafka, or correct kafka.bootstrap.servers.');
   }
   return lines.map((line) => element('p.outage', line));
 }
@@ -71,10 +72,10 @@ function receivers(now) {
   if (now.receivers.length === 0) {
     return null;
   }
-  return element('section.receivers', element('h2', 'Told of alerts'), element('ul', now.receivers.map((told) => element(
+  return element('section.receivers', element('h2', 'Alert receivers'), element('ul', now.receivers.map((told) => element(
     'li' + (told.trouble ? '.odd' : ''), element('b', told.name), ' (' + told.format + ') ',
-    told.trouble ? 'is not reached since ' + day(told.since || now.at) + ': ' + told.trouble
-      : told.since ? 'accepted the last message' : 'has not been told anything yet',
+    told.trouble ? 'has been failing since ' + day(told.since || now.at) + ': ' + told.trouble
+      : told.since ? 'accepted the last message' : 'has not been sent any alerts yet',
   ))));
 }
 
@@ -83,8 +84,8 @@ function receivers(now) {
  * @return {!Element}
  */
 function events(now) {
-  return element('section.events', element('h2', 'Last events'),
-    now.events.length === 0 ? element('p.empty', 'None.') : element('ol', now.events.map((event) => having(element('li',
+  return element('section.events', element('h2', 'Recent events'),
+    now.events.length === 0 ? element('p.empty', 'No events.') : element('ol', now.events.map((event) => having(element('li',
       element('details',
         element('summary', element('time', day(event.time)), ' ',
           now.clusters.length > 1 ? element('b', event.cluster + ' ') : null, event.text),
@@ -98,9 +99,9 @@ function tellConnection() {
   if (!silent) {
     connection.textContent = shown === null ? 'connecting…' : 'live from ' + shown.gateway + ', ' + clock(shown.at);
   } else {
-    const old = shown === null ? 'nothing was received yet'
-      : 'what you see is ' + ago(shown.at, new Date().toISOString()) + ' old';
-    connection.textContent = 'the gateway does not answer: ' + old;
+    const old = shown === null ? 'no data has been received yet'
+      : 'the data shown is ' + ago(shown.at, new Date().toISOString()) + ' old';
+    connection.textContent = 'the gateway is unreachable: ' + old;
   }
 }
 

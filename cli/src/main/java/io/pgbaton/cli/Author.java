@@ -9,7 +9,7 @@ public final class Author {
             names = "--author",
             paramLabel = "NAME",
             converter = OneLine.class,
-            description = "Who is on record for it (default: the user who runs this).")
+            description = "Record NAME as the author of this request (default: the current user).")
     private String name = System.getProperty("user.name", "unknown");
 
     public String name() {

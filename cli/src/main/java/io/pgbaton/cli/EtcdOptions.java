@@ -24,8 +24,8 @@ final class EtcdOptions {
             defaultValue = "${env:PGBATON_ETCD_TLS_AUTHORITY" + UNSET,
             showDefaultValue = Visibility.NEVER,
             description =
-                    "The certificates that sign etcd's, for https:// members (environment:"
-                            + " PGBATON_ETCD_TLS_AUTHORITY; default: the system's).")
+                    "Verify https:// etcd members with the CA certificates in FILE (environment:"
+                            + " PGBATON_ETCD_TLS_AUTHORITY; default: the system's CAs).")
     private @Nullable Path authority;
 
     @Option(
@@ -35,7 +35,7 @@ final class EtcdOptions {
             defaultValue = "${env:PGBATON_ETCD_TLS_CERTIFICATE" + UNSET,
             showDefaultValue = Visibility.NEVER,
             description =
-                    "This client's certificate, where etcd asks for one (environment:"
+                    "Authenticate to etcd with the client certificate in FILE (environment:"
                             + " PGBATON_ETCD_TLS_CERTIFICATE).")
     private @Nullable Path certificate;
 
@@ -45,7 +45,8 @@ final class EtcdOptions {
             paramLabel = "FILE",
             defaultValue = "${env:PGBATON_ETCD_TLS_KEY" + UNSET,
             showDefaultValue = Visibility.NEVER,
-            description = "Its private key (environment: PGBATON_ETCD_TLS_KEY).")
+            description =
+                    "Read the private key for --etcd-cert from FILE (environment: PGBATON_ETCD_TLS_KEY).")
     private @Nullable Path key;
 
     @Option(
@@ -54,8 +55,7 @@ final class EtcdOptions {
             paramLabel = "NAME",
             defaultValue = "${env:PGBATON_ETCD_USER" + UNSET,
             showDefaultValue = Visibility.NEVER,
-            description =
-                    "Who logs in, where etcd asks for a password (environment: PGBATON_ETCD_USER).")
+            description = "Log in to etcd as this user (environment: PGBATON_ETCD_USER).")
     private @Nullable String user;
 
     @Option(
@@ -65,7 +65,7 @@ final class EtcdOptions {
             defaultValue = "${env:PGBATON_ETCD_PASSWORD_FILE" + UNSET,
             showDefaultValue = Visibility.NEVER,
             description =
-                    "The file with that user's password (environment: PGBATON_ETCD_PASSWORD_FILE).")
+                    "Read the password of --etcd-user from FILE (environment: PGBATON_ETCD_PASSWORD_FILE).")
     private @Nullable Path passwordFile;
 
     /**
@@ -75,14 +75,14 @@ final class EtcdOptions {
      */
     EtcdAccess access() {
         if ((certificate == null) != (key == null)) {
-            throw new WrongUsage("--etcd-cert and --etcd-key are given together");
+            throw new WrongUsage("--etcd-cert and --etcd-key must be given together");
         }
         TlsFiles tls = new TlsFiles(authority, certificate, key);
         if (user == null && passwordFile == null) {
             return new EtcdAccess(tls, null);
         }
         if (user == null || passwordFile == null) {
-            throw new WrongUsage("--etcd-user and --etcd-password-file are given together");
+            throw new WrongUsage("--etcd-user and --etcd-password-file must be given together");
         }
         return new EtcdAccess(tls, new EtcdUser(user, passwordFile));
     }

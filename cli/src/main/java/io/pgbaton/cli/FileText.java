@@ -36,7 +36,7 @@ public final class FileText {
 
     private static String why(Path file, IOException failure) {
         if (Files.isDirectory(file)) {
-            return "it is a folder";
+            return "it is a directory";
         }
         return failure.getClass().equals(IOException.class)
                 ? String.valueOf(failure.getMessage())

@@ -20,8 +20,8 @@ final class HttpOptions {
             defaultValue = "${env:PGBATON_HTTP_TLS_AUTHORITY" + UNSET,
             showDefaultValue = Visibility.NEVER,
             description =
-                    "The certificates that sign the health-monitors', where they speak HTTPS"
-                            + " (environment: PGBATON_HTTP_TLS_AUTHORITY; default: the system's).")
+                    "Verify health-monitors that use HTTPS with the CA certificates in FILE"
+                            + " (environment: PGBATON_HTTP_TLS_AUTHORITY; default: the system's CAs).")
     private @Nullable Path authority;
 
     @Option(
@@ -31,7 +31,7 @@ final class HttpOptions {
             defaultValue = "${env:PGBATON_HTTP_TOKEN_FILE" + UNSET,
             showDefaultValue = Visibility.NEVER,
             description =
-                    "The file with the token that they ask for (environment:"
+                    "Authenticate to the health-monitors with the token in FILE (environment:"
                             + " PGBATON_HTTP_TOKEN_FILE).")
     private @Nullable Path tokenFile;
 

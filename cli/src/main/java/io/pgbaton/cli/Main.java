@@ -145,7 +145,7 @@ public final class Main {
         spec.addOption(
                 CommandLine.Model.OptionSpec.builder(names)
                         .usageHelp(true)
-                        .description("Show this text and end.")
+                        .description("Show this help and exit.")
                         .build());
         command.getSubcommands().values().forEach(Main::addHelp);
     }
@@ -162,8 +162,8 @@ public final class Main {
                         || (parsed.isUsageHelpRequested() && parsed.originalArgs().size() > 2))) {
             throw new CommandLine.ParameterException(
                     command.commandSpec().commandLine(),
-                    "nothing was checked: before the command, -h and -V show the help and the"
-                            + " version; write pgbaton check -h HOST");
+                    "nothing was checked: -h and -V before the command name show the help and the"
+                            + " version; to specify a host, run: pgbaton check -h HOST");
         }
         return new CommandLine.RunLast().execute(parsed);
     }

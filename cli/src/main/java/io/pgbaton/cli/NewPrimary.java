@@ -13,8 +13,7 @@ public final class NewPrimary {
             names = "--to",
             paramLabel = "NODE",
             description =
-                    "Who is to be primary: this one or nobody (default: the best of those that could"
-                            + " be).")
+                    "Promote only this node, and fail if it is not eligible (default: the best eligible standby).")
     private @Nullable String node;
 
     /** Returns the node that {@code --to} names, or null if the option is absent. */

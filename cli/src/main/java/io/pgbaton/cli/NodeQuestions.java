@@ -92,7 +92,7 @@ public final class NodeQuestions {
                         return question.ask(dialer);
                     } catch (NodeException e) {
                         throw new Trouble(
-                                "%s cannot be asked: %s; see: pgbaton status"
+                                "cannot query %s: %s; see: pgbaton status"
                                         .formatted(node, e.getMessage()),
                                 e);
                     }

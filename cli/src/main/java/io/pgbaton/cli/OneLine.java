@@ -12,10 +12,11 @@ public final class OneLine implements ITypeConverter<String> {
     @Override
     public String convert(String value) {
         if (value.isBlank()) {
-            throw new TypeConversionException("it is blank; write what others will understand");
+            throw new TypeConversionException("the value is blank; enter a meaningful text");
         }
         if (value.chars().anyMatch(Character::isISOControl)) {
-            throw new TypeConversionException("it has control characters; write one line of text");
+            throw new TypeConversionException(
+                    "the value contains control characters; enter a single line of text");
         }
         return value.strip();
     }

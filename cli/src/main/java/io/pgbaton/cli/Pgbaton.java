@@ -35,21 +35,21 @@ import picocli.CommandLine.ScopeType;
         version = "pgbaton 0.1.0",
         synopsisSubcommandLabel = "COMMAND",
         descriptionHeading = "%n",
-        optionListHeading = "%nOptions (also after the command):%n",
+        optionListHeading = "%nOptions (also accepted after the command):%n",
         commandListHeading = "%nCommands:%n",
-        description = "Asks and tells the high-availability control plane of PostgreSQL clusters.",
+        description = "Manage highly available PostgreSQL clusters.",
         footer = {
             "",
-            "The script ./pgbaton of a checkout knows these as well, on real servers on this machine:",
-            "  demo    kill a primary's host and watch the failover",
-            "  lab     the same servers to look around in: up, down, status, kill, freeze, heal, ...",
-            "  bench   measure what clients notice of a failover, or a switchover",
-            "  chaos   break it at random under load, and judge what clients were told",
-            "  test    build everything and test it",
-            "  mvn     Maven with the right JDK",
+            "In a source checkout, ./pgbaton also has these commands, which run real servers locally:",
+            "  demo    kill the primary's host and watch the failover",
+            "  lab     run a test cluster to explore: up, down, status, kill, freeze, heal, ...",
+            "  bench   measure the client downtime of a failover or switchover",
+            "  chaos   inject random faults under load, and check for lost writes",
+            "  test    build everything and run the tests",
+            "  mvn     run Maven with the required JDK",
             "",
-            "Exit status: 0 done, 1 trouble (one line says what, where and what to do),",
-            "2 wrong usage."
+            "Exit status: 0 success, 1 failure (a one-line error says what failed and what to do),",
+            "2 usage error."
         })
 public final class Pgbaton {
 
@@ -65,7 +65,7 @@ public final class Pgbaton {
             defaultValue = "${env:PGBATON_ETCD:-127.0.0.1:2379}",
             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
             description =
-                    "etcd's members, separated by commas (environment: PGBATON_ETCD; default:"
+                    "Connect to these etcd members, separated by commas (environment: PGBATON_ETCD; default:"
                             + " 127.0.0.1:2379).")
     private List<String> etcd = List.of();
 
@@ -77,7 +77,8 @@ public final class Pgbaton {
             paramLabel = "HOST:PORT",
             defaultValue = "${env:PGBATON_KAFKA:-127.0.0.1:9092}",
             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
-            description = "Kafka's brokers (environment: PGBATON_KAFKA; default: 127.0.0.1:9092).")
+            description =
+                    "Connect to these Kafka brokers (environment: PGBATON_KAFKA; default: 127.0.0.1:9092).")
     private String kafka = "";
 
     @Option(
@@ -87,7 +88,7 @@ public final class Pgbaton {
             defaultValue = "${env:PGBATON_KAFKA_CONFIG:-" + Option.NULL_VALUE + "}",
             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
             description =
-                    "Properties of Kafka's clients, for TLS and logins (environment:"
+                    "Read Kafka client properties, such as TLS and login settings, from FILE (environment:"
                             + " PGBATON_KAFKA_CONFIG).")
     private @Nullable Path kafkaConfig;
 
@@ -99,7 +100,7 @@ public final class Pgbaton {
             defaultValue = "${env:PGBATON_MONITORS:-}",
             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
             description =
-                    "Health-monitors that status queries while etcd is unavailable (environment:"
+                    "Query these health-monitors for the status while etcd is unavailable (environment:"
                             + " PGBATON_MONITORS; default: none).")
     private List<String> monitors = List.of();
 
@@ -109,25 +110,22 @@ public final class Pgbaton {
             names = {"-c", "--cluster"},
             scope = ScopeType.INHERIT,
             paramLabel = "NAME",
-            description = "Which cluster; not needed where there is only one.")
+            description = "Select the cluster. Optional if there is only one.")
     private @Nullable String cluster;
 
-    @Option(
-            names = "--json",
-            scope = ScopeType.INHERIT,
-            description = "Print JSON, for other programs.")
+    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print the output as JSON.")
     private boolean json;
 
     @Option(
             names = "--verbose",
             scope = ScopeType.INHERIT,
-            description = "Show what the libraries log, and stack traces, on standard error.")
+            description = "Print library warnings and stack traces to standard error.")
     private boolean verbose;
 
     @Option(
             names = {"-V", "--version"},
             versionHelp = true,
-            description = "Show the version and end.")
+            description = "Show the version and exit.")
     @SuppressWarnings("UnusedVariable") // picocli handles this option itself.
     private boolean version;
 
@@ -165,12 +163,12 @@ public final class Pgbaton {
     public Brokers brokers() {
         Properties settings = new Properties();
         if (kafkaConfig != null) {
-            String text = FileText.of(kafkaConfig, "name another one by --kafka-config");
+            String text = FileText.of(kafkaConfig, "specify another file with --kafka-config");
             try {
                 settings.load(new StringReader(text));
             } catch (IOException | IllegalArgumentException e) {
                 throw new Trouble(
-                        "%s is no properties file (%s); correct it"
+                        "%s is not a valid properties file (%s); correct it"
                                 .formatted(kafkaConfig, e.getMessage()),
                         e);
             }
@@ -193,7 +191,7 @@ public final class Pgbaton {
         try {
             return external.observations(addresses, httpOptions.access());
         } catch (UnusablePem | IllegalArgumentException e) {
-            throw new Trouble("the health-monitors cannot be asked: " + e.getMessage(), e);
+            throw new Trouble("cannot query the health-monitors: " + e.getMessage(), e);
         }
     }
 
@@ -208,9 +206,10 @@ public final class Pgbaton {
         try {
             return external.store(etcd, access);
         } catch (UnusablePem e) {
-            throw new Trouble("etcd's certificates: " + e.getMessage(), e);
+            throw new Trouble("cannot use the TLS files for etcd: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
-            throw new Trouble("--etcd: " + e.getMessage() + "; write host:port,host:port", e);
+            throw new Trouble(
+                    "--etcd: " + e.getMessage() + "; use the form host:port,host:port", e);
         }
     }
 
@@ -236,14 +235,14 @@ public final class Pgbaton {
         String wanted = cluster;
         if (wanted == null && known.size() > 1) {
             throw new Trouble(
-                    "there is more than one cluster; say which: --cluster "
+                    "etcd has more than one cluster; select one with --cluster "
                             + String.join("|", known));
         }
         if (wanted != null && !known.contains(wanted)) {
             throw new Trouble(
                     "cluster "
                             + wanted
-                            + " is not declared in etcd; known: "
+                            + " is not declared in etcd; known clusters: "
                             + String.join(", ", known));
         }
         return wanted == null ? known.getFirst() : wanted;

@@ -10,7 +10,8 @@ public final class Reason {
             required = true,
             paramLabel = "TEXT",
             converter = OneLine.class,
-            description = "Why; goes on record with the author, and is shown by status and alerts.")
+            description =
+                    "State the reason, which is recorded with the author and shown in the status and in alerts.")
     private String text = "";
 
     public String text() {

@@ -22,7 +22,8 @@ public final class Table {
     /** Adds a row, which must have one cell per column. */
     public Table row(String... cells) {
         if (cells.length != heads.size()) {
-            throw new IllegalArgumentException(cells.length + " cells, " + heads.size() + " heads");
+            throw new IllegalArgumentException(
+                    cells.length + " cells, " + heads.size() + " columns");
         }
         rows.add(List.of(cells));
         return this;

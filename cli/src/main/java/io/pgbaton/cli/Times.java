@@ -35,7 +35,7 @@ public final class Times {
     /** Formats a future time with the time remaining, for example {@code ... (in 4m)}. */
     public static String until(Instant at, Instant now) {
         Duration left = Duration.between(now, at);
-        return seconds(at) + (left.isNegative() ? " (over)" : " (in " + span(left) + ")");
+        return seconds(at) + (left.isNegative() ? " (passed)" : " (in " + span(left) + ")");
     }
 
     private static String span(Duration span) {

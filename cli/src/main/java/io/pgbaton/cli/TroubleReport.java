@@ -36,14 +36,14 @@ final class TroubleReport implements CommandLine.IExecutionExceptionHandler {
                     case InvalidSpec i -> i.getMessage();
                     case StoreRefuses r -> "pgbaton: etcd: " + r.getMessage();
                     case StoreUnavailable s ->
-                            "pgbaton: etcd has no quorum, or does not answer at "
+                            "pgbaton: etcd has no quorum or is unreachable at "
                                     + String.join(",", top.etcd())
-                                    + ": nothing is decided, nothing is demoted; start its members or"
-                                    + " correct --etcd (https:// where they speak TLS)";
+                                    + ": pgbaton cannot fail over and demotes no primary; start the etcd members, or"
+                                    + " correct --etcd (use https:// if they use TLS)";
                     default ->
-                            "pgbaton: unexpected: "
+                            "pgbaton: unexpected error: "
                                     + e
-                                    + "; run it again with --verbose and report what it prints";
+                                    + "; run the command again with --verbose and report the output";
                 };
         top.err().println(said);
         if (top.verbose()) {

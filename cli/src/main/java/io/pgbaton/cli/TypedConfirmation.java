@@ -12,7 +12,8 @@ public final class TypedConfirmation {
     @Option(
             names = "--confirm",
             paramLabel = "CLUSTER",
-            description = "The cluster's name, where nobody sits at a terminal to type it.")
+            description =
+                    "Confirm with the cluster's name instead of typing it at a prompt, for example in a script.")
     private @Nullable String confirm;
 
     /**
@@ -36,15 +37,16 @@ public final class TypedConfirmation {
                 given != null
                         ? given
                         : top.external()
-                                .typed("Type the " + of + "'s name to go on: ")
+                                .typed("Type the " + of + "'s name to continue: ")
                                 .orElseThrow(
                                         () ->
                                                 new Trouble(
-                                                        "nobody sits at a terminal to type the %s's name; say --confirm %s"
+                                                        "there is no terminal to prompt for the %s's name; pass --confirm %s"
                                                                 .formatted(of, name)));
         if (!typed.equals(name)) {
             throw new Trouble(
-                    "\"%s\" is not the %s's name, %s; nothing was done".formatted(typed, of, name));
+                    "\"%s\" does not match the %s's name, %s; nothing was changed"
+                            .formatted(typed, of, name));
         }
     }
 }

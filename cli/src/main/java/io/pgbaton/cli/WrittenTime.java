@@ -109,13 +109,13 @@ final class WrittenTime {
             return known.getFirst();
         }
         throw new IllegalArgumentException(
-                "'%s': %s is %s; write an offset such as +01:00 in its place"
+                "'%s': %s is %s; replace it with an offset such as +01:00"
                         .formatted(
                                 text,
                                 zone,
                                 known.isEmpty()
-                                        ? "no time zone at that time"
-                                        : "more than one time zone"));
+                                        ? "not a known time zone at that time"
+                                        : "an ambiguous time zone"));
     }
 
     /**

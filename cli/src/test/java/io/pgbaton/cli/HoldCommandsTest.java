@@ -35,8 +35,8 @@ class HoldCommandsTest {
                                 CommandConsole.NOW.plusSeconds(7200)));
         assertThat(console.out())
                 .isEqualTo(
-                        "cluster orders held until 2026-11-21 15:00:00Z (in 2h); end it: pgbaton"
-                                + " release\n");
+                        "cluster orders is on hold until 2026-11-21 15:00:00Z (in 2h); to end the hold,"
+                                + " run: pgbaton release\n");
     }
 
     @Test
@@ -68,7 +68,7 @@ class HoldCommandsTest {
 
         // Then
         assertThat(exit).isZero();
-        assertThat(console.out()).isEqualTo("cluster orders was not held\n");
+        assertThat(console.out()).isEqualTo("cluster orders was not on hold\n");
     }
 
     @Test
@@ -101,8 +101,8 @@ class HoldCommandsTest {
         assertThat(exit).isEqualTo(1);
         assertThat(console.err())
                 .isEqualTo(
-                        "pgbaton: etcd has no quorum, or does not answer at etcd:2379: nothing is decided,"
-                                + " nothing is demoted; start its members or correct --etcd (https:// where they speak TLS)\n");
+                        "pgbaton: etcd has no quorum or is unreachable at etcd:2379: pgbaton cannot fail over"
+                                + " and demotes no primary; start the etcd members, or correct --etcd (use https:// if they use TLS)\n");
     }
 
     @Test

@@ -65,8 +65,8 @@ class WrittenTimeTest {
             value = {
                 "2026-12-22 07:49:52 | has no time zone; add Z for UTC",
                 "Tue Dec 22 07:49:52 2026 | has no time zone; add Z for UTC",
-                "2026-12-22 07:49:52 CST | CST is more than one time zone; write an offset",
-                "2026-12-22 07:49:52 XYZ | XYZ is no time zone at that time",
+                "2026-12-22 07:49:52 CST | CST is an ambiguous time zone; replace it with an offset",
+                "2026-12-22 07:49:52 XYZ | XYZ is not a known time zone at that time",
                 "Dec 22 07:49:52 | is not a time such as",
                 "2026-02-30 07:49:52Z | is not a time such as",
                 "22/12/2026 07:49:52Z | is not a time such as",

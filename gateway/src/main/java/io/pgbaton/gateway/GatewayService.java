@@ -175,8 +175,8 @@ public class GatewayService {
         if (!loaded()) {
             throw new Problem(
                     503,
-                    "etcd was not read yet",
-                    "It does not answer at "
+                    "etcd has not been read yet",
+                    "etcd is unreachable at "
                             + String.join(",", config.etcd().endpoints())
                             + "; start its members, or correct pgbaton.etcd.endpoints.");
         }

@@ -52,7 +52,7 @@ final class AdoptionOutput {
         if (spec.isFar(topology.primary())) {
             top.out()
                     .println(
-                            "cluster %s follows the other site: epoch %s, primary %s; see pgbaton site status"
+                            "cluster %s replicates from the other site: epoch %s, primary %s; see pgbaton site status"
                                     .formatted(cluster, topology.epoch(), topology.primary()));
             return 0;
         }
@@ -77,13 +77,16 @@ final class AdoptionOutput {
                 .println(
                         "pgbaton: the adoption of "
                                 + cluster
-                                + " is refused ("
+                                + " was refused ("
                                 + refusal.veto()
-                                + "), nothing was changed on its nodes: "
+                                + "), and nothing was changed on its nodes: "
                                 + refusal.reason());
         new TreeMap<>(refusal.nodes())
                 .forEach((n, why) -> top.err().println("  " + n + ": " + why));
-        top.err().println("  It is tried again by itself; to follow: pgbaton status -c " + cluster);
+        top.err()
+                .println(
+                        "  The adoption is retried automatically; to check it, run: pgbaton status -c "
+                                + cluster);
         return 1;
     }
 
@@ -95,7 +98,8 @@ final class AdoptionOutput {
                         + patience.toSeconds()
                         + " s; "
                         + (decided
-                                ? "a coordinator is at it: pgbaton status -c " + cluster
-                                : "no failover-coordinator decides for it: start one"));
+                                ? "a failover-coordinator is working on it; run: pgbaton status -c "
+                                        + cluster
+                                : "no failover-coordinator manages this cluster; start one"));
     }
 }

@@ -37,19 +37,19 @@ import picocli.CommandLine.Option;
 /** {@code pgbaton apply}. */
 @Command(
         name = "apply",
-        header = "Declares a cluster, or a receiver of alerts, by a file, or changes it.",
+        header = "Create or update a cluster or an alert receiver from a file.",
         description = {
             "",
-            "The file is checked first; if anything is wrong with it all of that is told and what was"
-                    + " applied before stays in force. Then it is stored in etcd.",
+            "The file is validated and then stored in etcd. If it has errors, all of them"
+                    + " are reported and the previous configuration stays active.",
             "",
             "A server at a new or changed address is contacted first, and must be identified as its node.",
             "",
-            "A new cluster is adopted by the failover-coordinator: the command waits for that, and tells"
-                    + " why when it is refused. --dry-run stores nothing and shows what would change.",
+            "For a new cluster, the command waits until the failover-coordinator adopts it (starts to manage it), and prints"
+                    + " the reason if the adoption is refused. --dry-run stores nothing and shows what would change.",
             "",
-            "Exit status: 0 it is in force, or stored where nothing is waited for (with --dry-run: it could"
-                    + " be; with --offline: it reads), 1 it is not."
+            "Exit status: 0 the file was applied, or stored if the command does not wait (with"
+                    + " --dry-run: it can be applied; with --offline: it is valid), 1 otherwise."
         })
 public final class ApplyCommand implements Callable<Integer> {
 
@@ -60,8 +60,8 @@ public final class ApplyCommand implements Callable<Integer> {
             required = true,
             paramLabel = "FILE",
             description =
-                    "The file, or - for standard input; see docs/cluster-file.md, for receivers"
-                            + " docs/gateway.md. It may have several documents.")
+                    "Read the YAML documents from FILE, or from standard input if FILE is -. See"
+                            + " docs/cluster-file.md for clusters and docs/gateway.md for receivers.")
     private Path file = Path.of("");
 
     @Option(names = "--dry-run", description = "Show what would change, and change nothing.")
@@ -70,8 +70,7 @@ public final class ApplyCommand implements Callable<Integer> {
     @Option(
             names = "--offline",
             description =
-                    "Only check the file by itself, without etcd, nodes or passwords, and say what is left"
-                            + " unchecked.")
+                    "Only validate the file, without using etcd, nodes or passwords, and list what remains unchecked.")
     private boolean offline;
 
     @Mixin private final Author author = new Author();
@@ -82,15 +81,16 @@ public final class ApplyCommand implements Callable<Integer> {
             names = "--wait",
             paramLabel = "TIME",
             description =
-                    "How long to wait for the coordinator to adopt a new cluster, or to identify a server that cannot be checked from this host; 0s does not wait (default: 30s).")
+                    "Wait this long for the coordinator to adopt a new cluster, or to identify a server that"
+                            + " cannot be checked from this host; 0s does not wait (default: 30s).")
     private Duration wait = Duration.ofSeconds(30);
 
     @Option(
             names = "--recover",
             paramLabel = "CLUSTER",
             description =
-                    "etcd was lost, or put back from an older copy: go on by what the nodes have on"
-                            + " record. The cluster's name, typed, is your consent.")
+                    "Recover after etcd lost its data or was restored from an older copy, using the state"
+                            + " recorded on the nodes. Give the cluster's name as confirmation.")
     private @Nullable String recover;
 
     @Option(
@@ -98,16 +98,15 @@ public final class ApplyCommand implements Callable<Integer> {
             paramLabel = "NAME",
             converter = ToolName.class,
             description =
-                    "For a playbook or another tool that applies its file again and again: change only what"
-                            + " differs from the file that NAME applied last, and leave what others have set"
-                            + " since.")
+                    "Apply only what differs from the file that the tool NAME applied last, and keep the changes that others"
+                            + " have made since. Use this in a playbook or other tool that applies its file repeatedly.")
     private @Nullable String tool;
 
     @Option(
             names = "--site",
             paramLabel = "NAME",
             description =
-                    "Of a cluster with two sites: the one whose etcd this is. Needed the first time (docs/sites.md).")
+                    "For a cluster with two sites, name the site that this etcd belongs to. Required the first time (docs/sites.md).")
     private @Nullable String site;
 
     public ApplyCommand(Pgbaton top) {
@@ -119,15 +118,17 @@ public final class ApplyCommand implements Callable<Integer> {
     public Integer call() {
         if (offline && (dryRun || recover != null || tool != null || site != null)) {
             throw new WrongUsage(
-                    "--offline asks no etcd; leave --dry-run, --recover, --tool and --site out");
+                    "--offline cannot be combined with --dry-run, --recover, --tool or --site, which need etcd");
         }
         if (!override.trust().nodes().isEmpty() && offline) {
-            throw new WrongUsage("--offline contacts no server; leave --trust out");
+            throw new WrongUsage(
+                    "--offline cannot be combined with --trust, which needs the servers");
         }
-        List<String> documents = Documents.of(FileText.of(file, "name the cluster file with -f"));
+        List<String> documents =
+                Documents.of(FileText.of(file, "specify the cluster file with -f"));
         if (documents.size() > 1 && top.json()) {
             throw new Trouble(
-                    "%s has %d documents; with --json apply each from a file of its own"
+                    "%s has %d documents, but --json supports only one; apply each from a separate file"
                             .formatted(file, documents.size()));
         }
         return documents.stream().map(this::read).toList().stream()
@@ -141,7 +142,8 @@ public final class ApplyCommand implements Callable<Integer> {
         if (DocumentKind.of(yaml) == DocumentKind.RECEIVER) {
             if (tool != null) {
                 throw new Trouble(
-                        file + " declares a receiver; --tool is for clusters: leave it out");
+                        file
+                                + " declares a receiver, but --tool applies only to clusters; omit --tool");
             }
             ReceiverFile declared = ReceiverFile.read(yaml, file.toString());
             if (offline) {
@@ -165,7 +167,7 @@ public final class ApplyCommand implements Callable<Integer> {
                             + cluster
                             + ", not "
                             + named
-                            + "; leave --cluster out or name the right file");
+                            + "; omit --cluster or specify the right file");
         }
         if (offline) {
             return new OfflineOutput(top).cluster(cluster);
@@ -204,18 +206,22 @@ public final class ApplyCommand implements Callable<Integer> {
         OptionalLong revision = admitted.store(author.name(), now(), servers.trust());
         if (revision.isEmpty()) {
             throw new Trouble(
-                    "the spec of "
+                    "the cluster file of "
                             + cluster
-                            + " was changed by someone else just now; look at it with apply"
-                            + " --dry-run and run this again");
+                            + " was changed concurrently; review the differences with apply"
+                            + " --dry-run, then run the command again");
         }
         if (admitted.adopted()) {
             new ServerChecks(top, admitted).awaitUnchecked(store, servers, wait);
-            report(cluster, "stored", changes, "; the services take it up at once");
+            report(cluster, "stored", changes, "; the services apply it immediately");
             return 0;
         }
         if (wait.isZero()) {
-            report(cluster, "stored", changes, "; watch it: pgbaton status -c " + cluster);
+            report(
+                    cluster,
+                    "stored",
+                    changes,
+                    "; to follow the adoption, run: pgbaton status -c " + cluster);
             return 0;
         }
         AdoptionOutput output = new AdoptionOutput(top, admitted.spec());
@@ -250,9 +256,9 @@ public final class ApplyCommand implements Callable<Integer> {
                     List.of(),
                     "; site "
                             + sites.here()
-                            + " would follow site "
+                            + " would replicate from site "
                             + sites.other()
-                            + ", and whether it can is not known before");
+                            + ", which cannot be checked in advance");
             return 0;
         }
         AdoptionPlan plan = plan(admitted);

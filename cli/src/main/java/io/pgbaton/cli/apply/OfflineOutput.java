@@ -12,14 +12,14 @@ final class OfflineOutput {
 
     private static final List<String> OF_CLUSTER =
             List.of(
-                    "whether it fits what is in force: removed nodes, changed addresses, sites, other clusters",
-                    "whether its nodes and pools answer, and a new cluster can be adopted",
-                    "whether the files and commands that it names are on the services' hosts");
+                    "conflicts with the current configuration: removed nodes, changed addresses, sites, other clusters",
+                    "whether its nodes and pools are reachable, and whether a new cluster can be adopted",
+                    "whether the files and commands that it refers to exist on the services' hosts");
 
     private static final List<String> OF_RECEIVER =
             List.of(
-                    "whether the files that it names are on the gateways' hosts",
-                    "whether alerts arrive");
+                    "whether the files that it refers to exist on the gateways' hosts",
+                    "whether alerts can be delivered");
 
     private final Pgbaton top;
 
@@ -41,7 +41,12 @@ final class OfflineOutput {
         if (top.json()) {
             top.printJson(Map.of(kind, name, "outcome", "reads", "notChecked", unchecked));
         } else {
-            top.out().println(kind + " " + name + " reads; nothing was asked or stored");
+            top.out()
+                    .println(
+                            kind
+                                    + " "
+                                    + name
+                                    + " reads; the document is valid, and nothing was contacted or stored");
             unchecked.forEach(what -> top.out().println("  not checked: " + what));
         }
         return 0;

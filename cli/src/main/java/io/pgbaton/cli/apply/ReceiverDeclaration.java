@@ -33,8 +33,8 @@ final class ReceiverDeclaration {
         if (top.namedCluster() != null) {
             throw new Trouble(
                     source
-                            + " declares a receiver, which belongs to no cluster; leave --cluster out, and"
-                            + " write spec.clusters into the file");
+                            + " declares a receiver, which does not belong to a cluster; omit --cluster, and"
+                            + " set spec.clusters in the file instead");
         }
         try (Store store = top.store()) {
             report(file.spec().name(), dryRun ? file.preview(store) : stored(file, store, author));
@@ -48,7 +48,7 @@ final class ReceiverDeclaration {
             throw new Trouble(
                     "receiver "
                             + file.spec().name()
-                            + " was changed by someone else just now; run this again");
+                            + " was changed concurrently; run the command again");
         }
         return outcome.get();
     }
@@ -64,8 +64,7 @@ final class ReceiverDeclaration {
         String advice =
                 dryRun || same
                         ? ""
-                        : "; a gateway tells it of alerts from now on: pgbaton receivers shows how that"
-                                + " goes";
+                        : "; a gateway now sends alerts to it; for the delivery status, run: pgbaton receivers";
         top.out().println("receiver " + receiver + " " + told + advice);
     }
 }

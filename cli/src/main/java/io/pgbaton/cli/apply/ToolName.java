@@ -10,7 +10,7 @@ final class ToolName implements ITypeConverter<String> {
     public String convert(String value) {
         if (!value.matches("[a-z0-9][a-z0-9-]{0,62}")) {
             throw new TypeConversionException(
-                    "a name has at most 63 lower-case letters, digits and hyphens, as ansible");
+                    "a tool name must consist of at most 63 lower-case letters, digits and hyphens, for example ansible");
         }
         return value;
     }

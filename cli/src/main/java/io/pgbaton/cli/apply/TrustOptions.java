@@ -22,7 +22,7 @@ final class TrustOptions {
             names = "--reason",
             paramLabel = "TEXT",
             converter = OneLine.class,
-            description = "The reason for --trust; recorded with the author.")
+            description = "State the reason for --trust, which is recorded with the author.")
     private @Nullable String reason;
 
     /**

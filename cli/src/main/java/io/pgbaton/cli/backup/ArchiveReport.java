@@ -23,9 +23,8 @@ public final class ArchiveReport {
                             old ->
                                     top.err()
                                             .println(
-                                                    "pgbaton: the file has no backups any more; set archive_command"
-                                                            + " to something else on each node, or a new primary"
-                                                            + " keeps all its WAL (docs/backups.md)"));
+                                                    "pgbaton: the file no longer configures backups; change archive_command on each node,"
+                                                            + " or WAL will accumulate on the next primary (docs/backups.md)"));
             return;
         }
         List<String> needs = NodeQuestions.needs(spec);
@@ -33,7 +32,7 @@ public final class ArchiveReport {
             top.out().flush();
             top.err()
                     .println(
-                            "pgbaton: for backups the nodes lack this (docs/backups.md):\n  "
+                            "pgbaton: the nodes do not meet these requirements for backups (docs/backups.md):\n  "
                                     + String.join("\n  ", needs));
         }
     }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 /** {@code pgbaton backup}. */
 @Command(
         name = "backup",
-        header = "Takes a backup now, or lists those that there are.",
+        header = "Take a backup, or list the existing backups.",
         synopsisSubcommandLabel = "COMMAND")
 public final class BackupCommand implements Runnable {
 
@@ -43,13 +43,13 @@ public final class BackupCommand implements Runnable {
     /** {@code pgbaton backup now}. */
     @Command(
             name = "now",
-            header = "Takes a backup of the cluster, whatever the schedule says.",
+            header = "Take a backup of the cluster now, regardless of the schedule.",
             description = {
                 "",
-                "The cluster's backup-scheduler takes it; this command waits for its end. It is a full"
-                        + " one, unless you ask for less.",
+                "The cluster's backup-scheduler takes the backup, and this command waits for it to"
+                        + " finish. The backup is a full backup unless you pass --incremental.",
                 "",
-                "Exit status: 0 it is in the repository, 1 not."
+                "Exit status: 0 the backup is in the repository, 1 otherwise."
             })
     static final class Now extends ClusterCommand {
 
@@ -58,8 +58,7 @@ public final class BackupCommand implements Runnable {
         @Option(
                 names = "--incremental",
                 description =
-                        "Copies only what is new since the last backup, which it then needs. With"
-                                + " pgBackRest.")
+                        "Copy only the changes since the previous backup, on which the new one then depends. Requires pgBackRest.")
         private boolean incremental;
 
         Now(Pgbaton top) {

@@ -26,14 +26,15 @@ import picocli.CommandLine.Command;
 /** {@code pgbaton backup list}. */
 @Command(
         name = "list",
-        header = "Shows the backups in the repository, and how the last runs ended.",
+        header =
+                "List the backups in the repository, and the results of the last backup and drill.",
         description = {
             "",
-            "The repository is read from this host, by spec.backup.repository.",
+            "The command reads the repository from this host, using the file in spec.backup.repository.",
             "",
-            "An incremental backup NEEDS another one, and all that this one needs.",
+            "Restoring an incremental backup also requires the backup shown under DEPENDS ON, and any that this one depends on.",
             "",
-            "Exit status: 0 it was read, 1 not."
+            "Exit status: 0 the repository was read, 1 otherwise."
         })
 final class BackupListCommand extends ClusterCommand {
 
@@ -75,7 +76,7 @@ final class BackupListCommand extends ClusterCommand {
 
     private String next(@Nullable Schedule schedule) {
         return schedule == null
-                ? "by hand only"
+                ? "not scheduled"
                 : "next " + Times.until(schedule.after(now()), now());
     }
 
@@ -89,7 +90,7 @@ final class BackupListCommand extends ClusterCommand {
                 new Table(
                         "BACKUP",
                         "TYPE",
-                        "NEEDS",
+                        "DEPENDS ON",
                         "ENDED",
                         "TIMELINE",
                         ">SIZE",
@@ -106,14 +107,14 @@ final class BackupListCommand extends ClusterCommand {
                                 (backup.size() >> 20) + " MB",
                                 (backup.stored() >> 20) + " MB",
                                 pages(backup, chains)));
-        top().out().println(backups.isEmpty() ? "no backup yet: pgbaton backup now" : table);
+        top().out().println(backups.isEmpty() ? "no backups yet; run: pgbaton backup now" : table);
     }
 
     private static String pages(TakenBackup backup, BackupChains chains) {
         if (!chains.complete(backup)) {
-            return "WHAT IT NEEDS IS GONE";
+            return "REQUIRED BACKUP MISSING";
         }
-        return chains.sound(backup) ? "sound" : "WRONG CHECKSUMS";
+        return chains.sound(backup) ? "intact" : "CHECKSUM ERRORS";
     }
 
     private void tell(String noun, String next, @Nullable BackupRun run) {
@@ -121,7 +122,7 @@ final class BackupListCommand extends ClusterCommand {
     }
 
     private String last(BackupRun run) {
-        return "; last one %s, asked for by %s %s: %s"
+        return "; last run: %s, requested by %s at %s: %s"
                 .formatted(
                         run.state().name().toLowerCase(Locale.ROOT),
                         run.author(),

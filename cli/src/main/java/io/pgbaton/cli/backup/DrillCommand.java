@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** {@code pgbaton drill}. */
 @Command(
         name = "drill",
-        header = "Proves the newest backup by restoring it.",
+        header = "Verify the latest backup with a restore test (drill).",
         synopsisSubcommandLabel = "COMMAND")
 public final class DrillCommand implements Runnable {
 
@@ -41,18 +41,18 @@ public final class DrillCommand implements Runnable {
     @Command(
             name = "now",
             header =
-                    "Restores the newest backup beside the cluster, looks what it has, removes it.",
+                    "Restore the latest backup to a temporary copy, verify the copy, and delete it.",
             description = {
                 "",
-                "The cluster's backup-scheduler does it, on its own host. It tells how long a restore"
-                        + " takes, and how much would have been lost.",
+                "The cluster's backup-scheduler runs the drill on its own host. The result shows"
+                        + " the recovery time (RTO) and the data loss (RPO) to expect.",
                 "",
                 "If the scheduler runs as root and may create namespaces, the copy has no network and"
-                        + " can write only to its own folders. Otherwise it is not isolated, and a"
+                        + " can write only to its own directories. Otherwise it is not isolated, and a"
                         + " cluster with tablespaces is refused, since the copy could write to the"
-                        + " original ones.",
+                        + " original tablespaces.",
                 "",
-                "Exit status: 0 the backup can be restored, 1 not."
+                "Exit status: 0 the backup can be restored, 1 otherwise."
             })
     static final class Now extends ClusterCommand {
 

@@ -57,8 +57,8 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
         Restoration taken = restores().cancel(author);
         return changed(
                 taken,
-                "taken back; its nodes start with the data that they had"
-                        + (taken.discard() ? ", unless those were deleted (--discard)" : ""));
+                "the restore is canceled; the nodes restart with their previous data"
+                        + (taken.discard() ? ", unless --discard has deleted it" : ""));
     }
 
     /**
@@ -66,7 +66,7 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
      */
     int allow(Set<String> gone, boolean discard) {
         confirmation.require(top, cluster);
-        return changed(restores().allow(gone, discard), "the restore goes on with that");
+        return changed(restores().allow(gone, discard), "the restore continues with these options");
     }
 
     private RestoreOrders restores() {
@@ -77,7 +77,7 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
         if (top.json()) {
             top.printJson(order);
         } else {
-            top.out().println("cluster " + cluster + ": " + told + "; look: pgbaton status");
+            top.out().println("cluster " + cluster + ": " + told + "; see: pgbaton status");
         }
         return 0;
     }
@@ -92,33 +92,35 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
                         .filter(node -> !planned.gone().contains(node))
                         .toList();
         return """
-        cluster %s goes back to %s
-          %s restores %s, and the log after it
+        cluster %s will be restored to %s
+          %s restores %s and replays the archived WAL
           %s: %s
-          clients cannot write until all of these nodes are there
-          lost: every commit after that moment
+          clients cannot write until all of these nodes are restored
+          data loss: all commits after the recovery target
           %s"""
                 .formatted(
                         cluster,
-                        until == null ? "the end of what is archived" : Times.since(until, now),
+                        until == null ? "the end of the WAL archive" : Times.since(until, now),
                         planned.source(),
                         backup(spec, planned),
-                        others.isEmpty() ? "nobody else" : String.join(", ", others),
-                        others.isEmpty() ? "it would stand alone" : "copied from there",
+                        others.isEmpty() ? "no other nodes" : String.join(", ", others),
+                        others.isEmpty()
+                                ? "the primary would have no standby"
+                                : "cloned from the restored node",
                         planned.discard()
-                                ? "the old data are deleted where there is no room for both"
-                                : "the old data stay beside the new ones, in FOLDER.pgbaton-before");
+                                ? "the old data is deleted on nodes that lack the disk space for both copies"
+                                : "the old data is kept next to each data directory, with the suffix .pgbaton-before");
     }
 
     private static String backup(ClusterSpec spec, Restoration planned) {
         try {
             TakenBackup first = new Restore(spec, 1, _ -> {}).first(planned.until());
-            return "the backup %s, %d MB".formatted(first.label(), first.size() >> 20);
+            return "backup %s (%d MB)".formatted(first.label(), first.size() >> 20);
         } catch (Tablespaces | NoBackup e) {
             // Fail now: once the restore has started, clients cannot write until it is canceled.
             throw e;
         } catch (BackupTrouble e) {
-            return "a backup, if one leads there (this host cannot read the repository: "
+            return "a backup, if one covers the recovery target (this host cannot read the repository: "
                     + e.getMessage()
                     + ")";
         }
@@ -140,8 +142,8 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
                     .println(
                             "pgbaton: "
                                     + primary.get()
-                                    + " did not archive its newest WAL; what was archived before is"
-                                    + " restored");
+                                    + " did not archive its latest WAL; only the WAL that was archived earlier"
+                                    + " is restored");
         }
     }
 
@@ -152,7 +154,12 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
         } else if (good) {
             top.out().println("cluster " + cluster + ": restored; " + ended.answer());
         } else {
-            top.err().println("pgbaton: the restore of " + cluster + " was " + ended.answer());
+            top.err()
+                    .println(
+                            "pgbaton: the restore of "
+                                    + cluster
+                                    + " did not complete: "
+                                    + ended.answer());
         }
         if (good) {
             backup(ended.author());

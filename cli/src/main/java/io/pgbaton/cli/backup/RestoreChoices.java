@@ -28,9 +28,9 @@ record RestoreChoices(Pgbaton top, Store store, String cluster) {
 
     private static final String HOW =
             """
-            a copy beside the cluster:  pgbaton restore --to FOLDER --time TIME
-            the cluster itself:         pgbaton restore --in-place --time TIME
-            --latest instead of --time: everything that was archived""";
+            restore a separate copy:    pgbaton restore --to FOLDER --time TIME
+            restore the cluster itself: pgbaton restore --in-place --time TIME
+            --latest instead of --time: recover to the end of the WAL archive""";
 
     /** Prints the backups that can be restored, and returns the exit status. */
     int show(Instant now) {
@@ -48,17 +48,18 @@ record RestoreChoices(Pgbaton top, Store store, String cluster) {
             top.err().println("pgbaton: nothing can be restored yet; run: pgbaton backup now");
             return 1;
         }
-        top.out().println("any moment since " + Times.since(oldest.get(), now));
-        missing().ifPresent(why -> top.out().println("but for a gap: " + why));
+        top.out().println("you can restore to any time since " + Times.since(oldest.get(), now));
+        missing()
+                .ifPresent(why -> top.out().println("except for a gap in the WAL archive: " + why));
         DeclaredBackup.left(store, cluster)
                 .flatMap(left -> oldest(BackupTool.of(left.backup()).list()))
                 .ifPresent(
                         since ->
                                 top.out()
                                         .println(
-                                                "as a copy also earlier ones, of the version before the major upgrade, since "
+                                                "with --to, you can also restore the version before the major upgrade, to any time since "
                                                         + Times.since(since, now)));
-        Table table = new Table("FROM", "BACKUP", ">SIZE", ">TAKES ABOUT");
+        Table table = new Table("FROM", "BACKUP", ">SIZE", ">ESTIMATED TIME");
         backups.forEach(
                 backup ->
                         table.row(

@@ -34,23 +34,21 @@ import picocli.CommandLine.Option;
 /** {@code pgbaton restore}. */
 @Command(
         name = "restore",
-        header =
-                "Has the cluster as it was at a moment: a copy in a folder, or the cluster itself.",
+        header = "Restore to a point in time (PITR), into a directory or in place.",
         description = {
             "",
-            "Without an option it shows what can be restored, and how long it would take.",
+            "Without options, the command shows the possible recovery targets and the estimated recovery time.",
             "",
-            "--to makes a copy in a folder on this host, and leaves the cluster alone. The copy is complete"
-                    + " and shut down when the command ends; it has settings of its own, by which it archives"
-                    + " nowhere, follows nobody and listens on a socket in its folder only. Another moment is"
-                    + " tried by the same command with another --time: in the same folder only what differs"
-                    + " is replaced.",
+            "--to restores a copy into a directory on this host, and does not affect the cluster. When the command ends,"
+                    + " the copy is complete and shut down. It is configured not to archive WAL or replicate, and listens only on a"
+                    + " Unix socket in its directory. To try another recovery target, run the command again with the same directory"
+                    + " and another --time; only the files that differ are replaced.",
             "",
-            "--in-place puts the cluster itself back. What was committed after that moment is lost. It"
-                    + " shows what it will do, has the cluster's name typed, and goes on by itself once it has"
-                    + " begun, whether this command waits or not.",
+            "--in-place restores the cluster itself. All commits after the recovery target are lost."
+                    + " The command shows its plan and asks you to type the cluster's name. Once started, the"
+                    + " restore continues even if you interrupt the command.",
             "",
-            "Exit status: 0 it is there, 1 not."
+            "Exit status: 0 the restore succeeded, 1 otherwise."
         })
 public final class RestoreCommand implements Callable<Integer> {
 
@@ -59,34 +57,34 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--to",
             paramLabel = "FOLDER",
-            description = "Where the copy goes: a folder that is empty, or does not exist.")
+            description = "Restore a copy into this directory, which must be empty or not exist.")
     private @Nullable Path to;
 
-    @Option(names = "--in-place", description = "The cluster itself goes back.")
+    @Option(
+            names = "--in-place",
+            description = "Restore the cluster itself, replacing the data on all nodes.")
     private boolean inPlace;
 
     @Option(
             names = "--time",
             paramLabel = "TIME",
-            description =
-                    "The last commits that it has are of then, for example 2026-11-22T02:57:00+01:00.")
+            description = "Recover to this target time, for example 2026-11-22T02:57:00+01:00.")
     private @Nullable Instant time;
 
-    @Option(names = "--latest", description = "It has every commit that was archived.")
+    @Option(names = "--latest", description = "Recover to the end of the WAL archive.")
     private boolean latest;
 
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "With --in-place: the cluster file, where etcd has lost it.")
+            description = "With --in-place: read the cluster file from FILE, if etcd has lost it.")
     private @Nullable Path file;
 
     @Option(
             names = "--node",
             paramLabel = "NODE",
             description =
-                    "With --in-place: who reads the repository, and is the primary then (default: the"
-                            + " present one).")
+                    "With --in-place: restore from the repository on this node, which becomes the primary (default: the current primary).")
     private @Nullable String node;
 
     @Option(
@@ -94,22 +92,21 @@ public final class RestoreCommand implements Callable<Integer> {
             paramLabel = "NODE",
             split = ",",
             description =
-                    "With --in-place, or alone while that runs: nodes that cannot take part. You have"
-                            + " made sure that they are off.")
+                    "With --in-place, or alone during an in-place restore: continue without"
+                            + " these nodes. Make sure first that they are powered off.")
     private Set<String> gone = Set.of();
 
     @Option(
             names = "--discard",
             description =
-                    "With --in-place, or alone while that runs: old data may be deleted where there is no"
-                            + " room for them beside the new ones.")
+                    "With --in-place, or alone during an in-place restore: delete a node's old data if there"
+                            + " is not enough disk space for both the old and the restored data.")
     private boolean discard;
 
     @Option(
             names = "--cancel",
             description =
-                    "Take back a restore in place that has not ended: the nodes go on with the data that"
-                            + " they had.")
+                    "Cancel the in-place restore in progress. The nodes resume with their previous data.")
     private boolean cancel;
 
     @Mixin private final TypedConfirmation confirmation = new TypedConfirmation();
@@ -152,25 +149,29 @@ public final class RestoreCommand implements Callable<Integer> {
     private void check() {
         boolean moment = latest || time != null;
         if (cancel && (moment || inPlace || to != null)) {
-            throw new WrongUsage("--cancel takes back the restore that runs; leave the rest out");
+            throw new WrongUsage(
+                    "--cancel cannot be combined with --to, --in-place, --time or --latest");
         }
         if (to != null && inPlace) {
             throw new WrongUsage(
-                    "say where: either --to FOLDER, beside the cluster, or --in-place");
+                    "specify only one destination: --to FOLDER for a copy, or --in-place");
         }
         if (moment && to == null && !inPlace) {
             throw new WrongUsage(
-                    "say where: --to FOLDER makes a copy, --in-place puts the cluster back");
+                    "specify a destination: --to FOLDER restores a copy, --in-place restores the cluster itself");
         }
         if ((to != null || inPlace) && latest == (time != null)) {
-            throw new WrongUsage("say until when: either --time TIME or --latest");
+            throw new WrongUsage("specify one recovery target: either --time TIME or --latest");
         }
         if (!inPlace && (file != null || node != null)
                 || to != null && (discard || !gone.isEmpty())) {
-            throw new WrongUsage("--file, --node, --gone and --discard go with --in-place");
+            throw new WrongUsage("--file, --node, --gone and --discard apply only to --in-place");
         }
         if (time != null && time.isAfter(now())) {
-            throw new WrongUsage("--time " + time + " is yet to come; --latest has all there is");
+            throw new WrongUsage(
+                    "--time "
+                            + time
+                            + " is in the future; use --latest to recover to the end of the WAL archive");
         }
     }
 
@@ -178,12 +179,13 @@ public final class RestoreCommand implements Callable<Integer> {
     private String declared(Store store, Path path) {
         ClusterFile declared =
                 ClusterFile.read(
-                        FileText.of(path, "name the cluster file with -f"), path.toString());
+                        FileText.of(path, "specify the cluster file with -f"), path.toString());
         switch (declared.check(store, null)) {
             case Refused refused -> throw new Trouble(refused.told());
             case Admitted admitted -> {
                 if (!admitted.inForce() && admitted.store(author.name(), now()).isEmpty()) {
-                    throw new Trouble("somebody else declares this cluster now; run this again");
+                    throw new Trouble(
+                            "the cluster file was changed concurrently; run the command again");
                 }
             }
         }
@@ -215,13 +217,13 @@ public final class RestoreCommand implements Callable<Integer> {
                         .orElseThrow(
                                 () -> new Trouble("cluster " + cluster + " is not adopted yet"));
         Restoration last = store.get(Key.restoration(cluster)).map(Versioned::value).orElse(null);
-        tell("asking " + topology.primary() + " for its newest WAL");
+        tell("waiting for " + topology.primary() + " to archive its latest WAL");
         if (!NodeQuestions.newestArchived(spec, topology.primary())) {
             top.err()
                     .println(
                             "pgbaton: "
                                     + topology.primary()
-                                    + " did not archive its newest WAL; the copy has what was archived before");
+                                    + " did not archive its latest WAL; the copy contains only the WAL that was archived earlier");
         }
         int timeline = Restoration.timelineAt(last, time, topology.timeline());
         return new Restore(spec, timeline, this::tell);
@@ -232,7 +234,7 @@ public final class RestoreCommand implements Callable<Integer> {
      * timeline is the right one: only sealed timelines were archived, and no more will be.
      */
     private Restore ofTheLeftVersion(DeclaredBackup left) {
-        tell("taking the backups from before the major upgrade, which lead there");
+        tell("using the backups from before the major upgrade, which cover the recovery target");
         return new Restore(
                 left.spec(), Restore.newestTimeline(BackupTool.of(left.backup())), this::tell);
     }
@@ -247,16 +249,16 @@ public final class RestoreCommand implements Callable<Integer> {
     private static String told(String cluster, Restored copy) {
         Instant newest = copy.newest();
         return """
-        a copy of %s is in %s, after %s
-        its last transaction is of %s
-        start it, and connect to it:
+        a copy of %s was restored to %s in %s
+        last transaction: %s
+        to start the copy and connect to it:
           %s
           psql -h %s -U %s postgres"""
                 .formatted(
                         cluster,
                         copy.data(),
                         RunOutput.seconds(copy.took()),
-                        newest == null ? "the backup " + copy.backup() : Times.millis(newest),
+                        newest == null ? "in backup " + copy.backup() : Times.millis(newest),
                         copy.start(),
                         copy.data(),
                         copy.superuser());

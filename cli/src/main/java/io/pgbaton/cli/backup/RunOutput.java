@@ -40,7 +40,7 @@ final class RunOutput {
         BackupRun.Proof proof = run.proof();
         return proof == null
                 ? kind.word() + " " + run.answer() + " is in the repository"
-                : "%s, after %s; %s would have been lost"
+                : "%s; recovery time (RTO) %s, data loss (RPO) %s"
                         .formatted(run.answer(), seconds(proof.took()), seconds(proof.lost()));
     }
 

@@ -31,13 +31,16 @@ import picocli.CommandLine.Spec;
         header = "Report what a failover of any PostgreSQL cluster would do today; change nothing.",
         description = {
             "",
-            "The check needs neither etcd nor pgbaton's services: only PostgreSQL 14 or later, and a role with pg_monitor. A superuser sees more. From the servers that you name it finds their upstreams and standbys.",
+            "The check needs neither etcd nor pgbaton's services: only PostgreSQL 14 or later, and a"
+                    + " role with pg_monitor. A superuser can check more. Starting from the servers that you"
+                    + " specify, the check discovers their upstream servers and standbys.",
             "",
             "It connects as psql does, with the PG* environment variables, service files and ~/.pgpass:",
             "  pgbaton check -h db1 -U postgres",
             "  pgbaton check \"host=db1,db2 user=postgres sslmode=verify-full\"",
             "",
-            "Exit status: 0 nothing was found and nothing is unknown, 1 something is critical or no server could be queried, 2 wrong usage, 3 there are warnings or something is unknown."
+            "Exit status: 0 no problem was found and nothing is unknown, 1 there is a critical finding or no server"
+                    + " could be queried, 2 usage error, 3 there are warnings or something is unknown."
         })
 public final class CheckCommand implements Callable<Integer> {
 
@@ -56,7 +59,7 @@ public final class CheckCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "warning,unknown",
             hideParamSyntax = true,
-            description = "What does not change the exit status.")
+            description = "Exit with status 0 despite warnings, unknown results, or both.")
     private Set<Accepted> accepted = Set.of();
 
     @Option(
@@ -71,7 +74,7 @@ public final class CheckCommand implements Callable<Integer> {
             names = "--write",
             paramLabel = "FILE",
             description =
-                    "Also write a new cluster file for these servers; --cluster gives it a name.")
+                    "Also write a new cluster file for these servers; --cluster sets the cluster's name.")
     private @Nullable Path write;
 
     /**
@@ -165,7 +168,7 @@ public final class CheckCommand implements Callable<Integer> {
     private void write(Path file, Draft draft) {
         if (draft.text() == null) {
             throw new Trouble(
-                    file + " is not written: " + CheckText.plain(String.join(" ", draft.next())));
+                    file + " was not written: " + CheckText.plain(String.join(" ", draft.next())));
         }
         try {
             Files.writeString(file, draft.text(), StandardOpenOption.CREATE_NEW);
@@ -173,14 +176,15 @@ public final class CheckCommand implements Callable<Integer> {
             throw exists(file);
         } catch (IOException e) {
             throw new Trouble(
-                    file + " cannot be written; see that its folder is there, and yours", e);
+                    file + " cannot be written; check that its directory exists and is writable",
+                    e);
         }
-        top.err().println("\n" + file + " is written.");
+        top.err().println("\n" + file + " was written.");
         draft.next().forEach(step -> top.err().println("  " + CheckText.plain(step)));
     }
 
     private static Trouble exists(Path file) {
         return new Trouble(
-                file + " is there already, and stays as it is; name a new file by --write");
+                file + " already exists and was not overwritten; specify a new file with --write");
     }
 }

@@ -16,20 +16,21 @@ final class CheckText {
 
     /** The closing note on what the check cannot determine through SQL, whatever the role. */
     private static final String BEYOND =
-            "Not checked: how clients find a new primary, what stops an old one, a failover manager's own store, whether the servers share a host or a disk, backups, and sessions that lower synchronous_commit themselves.";
+            "Not checked: how clients find a new primary, how an old one is fenced, a failover manager's configuration store, whether"
+                    + " the servers share a host or a disk, backups, and sessions that lower synchronous_commit themselves.";
 
     private CheckText() {}
 
     static String of(CheckReport report) {
         List<String> parts = new ArrayList<>(List.of(wrapped("", report.summary()), nodes(report)));
         if (!report.findings().isEmpty()) {
-            parts.add(list("What would hurt, the worst first:", report.findings()));
+            parts.add(list("Findings, most severe first:", report.findings()));
         }
         if (!report.unknown().isEmpty()) {
-            parts.add(list("What is not known:", report.unknown()));
+            parts.add(list("Could not be determined:", report.unknown()));
         }
         if (report.verdict() == CheckReport.Verdict.GOOD) {
-            parts.add("Nothing was found.");
+            parts.add("No problems were found.");
         }
         parts.add(wrapped("", BEYOND));
         return String.join("\n\n", parts);

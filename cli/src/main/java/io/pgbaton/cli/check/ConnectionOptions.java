@@ -35,26 +35,27 @@ final class ConnectionOptions {
             arity = "0..1",
             fallbackValue = NO_VALUE,
             description =
-                    "Hosts separated by commas, or a socket directory (default: the local socket)."
+                    "Connect to these hosts, separated by commas, or to a socket directory (default: the local socket)."
                             + " -h without a value shows this help.")
     private @Nullable String host;
 
     @Option(
             names = {"-p", "--port"},
             paramLabel = "PORT",
-            description = "One port, or one for each host (default: 5432).")
+            description = "Connect to this port, or give one port for each host (default: 5432).")
     private @Nullable String port;
 
     @Option(
             names = {"-U", "--username"},
             paramLabel = "USERNAME",
-            description = "The role (default: the operating system user).")
+            description = "Connect as this role (default: the operating system user).")
     private @Nullable String user;
 
     @Option(
             names = {"-d", "--dbname"},
             paramLabel = "DBNAME",
-            description = "A database name, a connection string or a URI (default: postgres).")
+            description =
+                    "Connect to this database, given as a name, a connection string or a URI (default: postgres).")
     private @Nullable String database;
 
     @Option(

@@ -15,25 +15,28 @@ final class PatroniOptions {
     @Option(
             names = "--patroni",
             paramLabel = "URL",
-            description = "Patroni's REST API (default: port 8008 of the servers).")
+            description =
+                    "Query Patroni's REST API at this URL (default: port 8008 of the servers).")
     private @Nullable String url;
 
     @Option(
             names = "--patroni-cacert",
             paramLabel = "FILE",
-            description = "The CA certificates of Patroni's REST API (default: the system's).")
+            description =
+                    "Verify Patroni's REST API with the CA certificates in FILE (default: the system's CAs).")
     private @Nullable Path authority;
 
     @Option(
             names = "--patroni-cert",
             paramLabel = "FILE",
-            description = "A client certificate, if the API requires one.")
+            description = "Authenticate to Patroni's REST API with the client certificate in FILE.")
     private @Nullable Path certificate;
 
     @Option(
             names = "--patroni-key",
             paramLabel = "FILE",
-            description = "The key of that certificate (default: in the certificate's file).")
+            description =
+                    "Read the private key for --patroni-cert from FILE (default: the certificate's file).")
     private @Nullable Path key;
 
     /**
@@ -51,9 +54,10 @@ final class PatroniOptions {
             }
             return new PatroniAccess(url == null ? null : address(url, secured), tls);
         } catch (UnusablePem e) {
-            throw new WrongUsage("the certificates for Patroni's API: " + e.getMessage());
+            throw new WrongUsage("cannot use the TLS files for Patroni's API: " + e.getMessage());
         } catch (IllegalArgumentException e) {
-            throw new WrongUsage("--patroni: " + e.getMessage() + "; write https://db1:8008");
+            throw new WrongUsage(
+                    "--patroni: " + e.getMessage() + "; use a URL such as https://db1:8008");
         }
     }
 

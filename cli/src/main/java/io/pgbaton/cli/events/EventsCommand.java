@@ -18,13 +18,13 @@ import picocli.CommandLine.Option;
 /** {@code pgbaton events}. */
 @Command(
         name = "events",
-        header = "Prints what happened, one line an event; with --follow as it happens.",
+        header = "Print recent events, one per line; with --follow, also new ones as they occur.",
         description = {
             "",
-            "Reads Kafka: topologies, verdicts, recoveries with their phases, pools, alerts. With"
-                    + " --json each line is a CloudEvent (structured JSON).",
+            "The events are read from Kafka: topology changes, verdicts on the primary's health, the phases of failovers and"
+                    + " switchovers, pool changes, alerts and backups. With --json, each line is a CloudEvent (structured JSON).",
             "",
-            "What every probe saw is only printed with --topic observations: it is a lot."
+            "The results of individual health probes are very numerous, so they are printed only with --topic observations."
         })
 public final class EventsCommand implements Callable<Integer> {
 
@@ -32,14 +32,14 @@ public final class EventsCommand implements Callable<Integer> {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on printing until interrupted.")
+            description = "Keep printing new events until interrupted.")
     private boolean follow;
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
             description =
-                    "Since when, or how far back, for example 2026-11-22T02:00:00Z or 2h (default:"
+                    "Start at this time, or this long ago, for example 2026-11-22T02:00:00Z or 2h (default:"
                             + " 10m).")
     private ToldSince since = new ToldSince.Back(Duration.ofMinutes(10));
 
@@ -48,7 +48,7 @@ public final class EventsCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "TOPIC",
             description =
-                    "Only these: topology, recovery, pools, alerts, observations (default: all but"
+                    "Print only these topics: topology, recovery, pools, alerts, backups, observations (default: all except"
                             + " observations).")
     private List<Topic> topics = List.of();
 

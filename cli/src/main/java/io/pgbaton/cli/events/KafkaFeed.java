@@ -74,12 +74,14 @@ public final class KafkaFeed implements EventFeed {
             // A plaintext Kafka client misreads the first bytes of TLS as a response length
             // (KAFKA-4493).
             throw new Trouble(
-                    "Kafka at " + brokers + " speaks TLS; name a file that says so: --kafka-config",
+                    "Kafka at "
+                            + brokers
+                            + " uses TLS; specify a properties file with the TLS settings in --kafka-config",
                     e);
         } catch (KafkaException e) {
             throw new Trouble(
                     e instanceof TimeoutException
-                            ? "Kafka does not answer at "
+                            ? "Kafka is unreachable at "
                                     + brokers
                                     + "; start it or correct --kafka (pgbaton status does not need it)"
                             : "Kafka at "
@@ -186,7 +188,9 @@ public final class KafkaFeed implements EventFeed {
             EventRecord.decode(record).ifPresent(sink);
         } catch (MalformedEvent e) {
             System.getLogger(KafkaFeed.class.getName())
-                    .log(System.Logger.Level.WARNING, "passed over, no event: " + e.getMessage());
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "skipping malformed event: " + e.getMessage());
         }
     }
 

@@ -17,16 +17,17 @@ import picocli.CommandLine.Option;
 /** {@code pgbaton failover --force}. */
 @Command(
         name = "failover",
-        header = "Orders a failover where automation refuses: somebody answers for what is lost.",
+        header =
+                "Force a failover when the automatic one is refused, accepting possible data loss.",
         description = {
             "",
-            "Shows what is known of each node and what may be lost, has the cluster's name typed, and then"
-                    + " has the decider recover by the same steps as ever. Passed over are the hold after"
-                    + " a failover, the mode, the fleet's budget, the verdict, and the word of voters that"
-                    + " are missing. Never passed over: a primary that is healthy, a primary that lives"
-                    + " while voters are missing, a node with more data that can be reached.",
+            "The command shows each node's state and the possible data loss, asks you to type the cluster's name, and"
+                    + " then runs the same steps as an automatic failover. It overrides the hold after a failover, failover.mode,"
+                    + " the fleet-wide failover budget, the verdict on the primary's health, and the need to reach missing voters"
+                    + " (synchronous standbys). It never replaces a healthy primary, or a running primary while voters are missing,"
+                    + " and never skips a reachable node that has more data.",
             "",
-            "Exit status: 0 another node is primary (with --dry-run: it could be), 1 it is not."
+            "Exit status: 0 another node is the primary (with --dry-run: the failover is possible), 1 otherwise."
         })
 public final class FailoverCommand extends ClusterCommand {
 
@@ -34,8 +35,8 @@ public final class FailoverCommand extends ClusterCommand {
             names = "--force",
             required = true,
             description =
-                    "Must be said: failovers begin by themselves, and while all is well switchover"
-                            + " moves the role.")
+                    "Confirm that you want a manual failover (required). Failovers normally start"
+                            + " automatically; for a healthy primary, use pgbaton switchover.")
     private boolean force;
 
     @Mixin private final Reason reason = new Reason();
@@ -45,13 +46,15 @@ public final class FailoverCommand extends ClusterCommand {
     @Option(
             names = "--fenced",
             description =
-                    "You have made sure that a silent old primary is off, or cut from clients and"
-                            + " standbys.")
+                    "Confirm that the unresponsive old primary is powered off, or isolated from clients and standbys.")
     private boolean fenced;
 
     @Mixin private final TypedConfirmation confirmation = new TypedConfirmation();
 
-    @Option(names = "--dry-run", description = "Only show what it would do, and what may be lost.")
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Show the planned failover and the possible data loss, and change nothing.")
     private boolean dryRun;
 
     @Mixin private final Author author = new Author();
@@ -63,7 +66,7 @@ public final class FailoverCommand extends ClusterCommand {
     @Override
     protected void check() {
         if (!force) {
-            throw new WrongUsage("a failover that is ordered needs --force");
+            throw new WrongUsage("a manual failover requires --force");
         }
     }
 

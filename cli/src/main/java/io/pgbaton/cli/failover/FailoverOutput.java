@@ -47,7 +47,7 @@ final class FailoverOutput {
                                         report.from(),
                                         report.to() == null ? "?" : report.to()));
         steps.checks(report.checks());
-        Table table = new Table("NODE", "ROLE", "ANSWERED", ">LOG ENDS AT");
+        Table table = new Table("NODE", "ROLE", "LAST SEEN", ">END OF WAL");
         report.nodes()
                 .forEach(
                         line ->
@@ -64,16 +64,16 @@ final class FailoverOutput {
     private static String losses(FailoverReport report) {
         Long most = report.mostBytes();
         if (most != null && most == 0) {
-            return "may be lost: nothing that was acknowledged";
+            return "possible data loss: no acknowledged commits";
         }
         Long seen = report.seenBytes();
-        return "may be lost: %s; at most: %s"
+        return "possible data loss: %s; maximum: %s"
                 .formatted(
                         seen == null
-                                ? "unknown, no other node's log was ever seen"
-                                : seen + " bytes of log were seen elsewhere",
+                                ? "unknown, because no other node's WAL position was ever observed"
+                                : seen + " more bytes of WAL were observed on other nodes",
                         most == null
-                                ? "unknown, nobody saw what was written after that"
+                                ? "unknown, because later writes could not be observed"
                                 : most + " bytes");
     }
 
@@ -86,7 +86,7 @@ final class FailoverOutput {
                 .ifPresent(
                         why -> {
                             waitsFor = why;
-                            top.out().println("  waits: " + why);
+                            top.out().println("  waiting: " + why);
                             top.out().flush();
                         });
     }
@@ -105,7 +105,9 @@ final class FailoverOutput {
                     (good ? top.out() : top.err())
                             .println(
                                     good
-                                            ? "cluster " + cluster + ": it could be ordered"
+                                            ? "cluster "
+                                                    + cluster
+                                                    + ": a forced failover is possible"
                                             : "pgbaton: a failover of "
                                                     + cluster
                                                     + " would be refused");
@@ -113,12 +115,16 @@ final class FailoverOutput {
                 if (report != null) {
                     steps.checks(report.objections());
                 }
-                tell("is refused, nothing was touched", order);
+                tell("was refused, and nothing was changed", order);
             }
-            case READOPTED -> tell("was given up, the old primary takes the writes", order);
-            case WITHDRAWN -> tell("was not executed, the recovery goes on without it", order);
-            case CANCELLED -> tell("was taken back", order);
-            case ASKED, RUNNING -> throw new IllegalStateException("not over: " + order);
+            case READOPTED -> tell("was aborted, and the old primary accepts writes again", order);
+            case WITHDRAWN ->
+                    tell(
+                            "was not executed, and the recovery in progress continues without it",
+                            order);
+            case CANCELLED -> tell("was canceled", order);
+            case ASKED, RUNNING ->
+                    throw new IllegalStateException("request has not ended: " + order);
         }
         top.out().flush();
         return good ? 0 : 1;

@@ -19,18 +19,16 @@ import picocli.CommandLine.Parameters;
 /** {@code pgbaton history}. */
 @Command(
         name = "history",
-        header = "Lists the epochs of a cluster: failovers, switchovers, how they ended, how long.",
+        header =
+                "List a cluster's failovers and switchovers (epochs) with their outcome and duration.",
         description = {
             "",
-            "With the number of an epoch: the steps of that recovery with their times.",
-            "MS is from its beginning to its last step."
+            "With an epoch number, the command shows the steps of that failover or switchover and their times.",
+            "The column MS is the time from the start to the last step, in milliseconds."
         })
 public final class HistoryCommand extends ClusterCommand {
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "EPOCH",
-            description = "The epoch whose steps to show.")
+    @Parameters(arity = "0..1", paramLabel = "EPOCH", description = "Show the steps of this epoch.")
     private @Nullable Long epoch;
 
     public HistoryCommand(Pgbaton top) {
@@ -52,7 +50,9 @@ public final class HistoryCommand extends ClusterCommand {
         if (top().json()) {
             top().printJson(epochs);
         } else if (epochs.isEmpty()) {
-            top().out().println("cluster " + cluster + " has no epoch yet: it is not adopted");
+            top().out()
+                    .println(
+                            "cluster " + cluster + " has no epochs, because it is not adopted yet");
         } else {
             top().out().println(HistoryText.table(epochs));
             List<IdentityOverride> overrides =
@@ -76,7 +76,7 @@ public final class HistoryCommand extends ClusterCommand {
                                                         + cluster
                                                         + " has no epoch "
                                                         + wanted
-                                                        + "; list them: pgbaton history"));
+                                                        + "; to list the epochs, run: pgbaton history"));
         if (top().json()) {
             top().printJson(record);
         } else {

@@ -52,7 +52,7 @@ final class HistoryText {
         text.append("epoch " + epoch.epoch() + ": " + outcome(epoch));
         DurabilityRule rule = epoch.rule();
         if (journal == null) {
-            text.append(", by adoption, without a recovery");
+            text.append(", by adoption, without a failover or switchover");
             return (rule == null ? text : text.append("\nrule    ").append(rule(rule))).toString();
         }
         text.append(
@@ -77,9 +77,9 @@ final class HistoryText {
             text.append("\nto reclone: " + String.join(", ", epoch.toReclone()));
         }
         for (Rejoin rejoin : rejoins) {
-            text.append("\nback    ").append(rejoin(rejoin));
+            text.append("\nrejoin  ").append(rejoin(rejoin));
         }
-        Table table = new Table("STEP", ">TOOK MS", ">SINCE BEGAN MS", "DETAIL");
+        Table table = new Table("STEP", ">TOOK MS", ">ELAPSED MS", "DETAIL");
         for (Journal.Step step : journal.steps()) {
             table.row(
                     step.name(),
@@ -93,7 +93,7 @@ final class HistoryText {
     private static String rule(DurabilityRule rule) {
         return rule.synchronous()
                 ? rule.names().value()
-                : "n = 0 of " + String.join(", ", rule.voters());
+                : "asynchronous (n = 0), standbys: " + String.join(", ", rule.voters());
     }
 
     private static String rejoin(Rejoin rejoin) {
@@ -103,7 +103,7 @@ final class HistoryText {
                         rejoin.node(),
                         rejoin.how().label(),
                         Times.seconds(rejoin.at()),
-                        lost == null ? "what it lost is not known" : "lost " + lost);
+                        lost == null ? "data loss unknown" : "lost " + lost);
     }
 
     private static String outcome(EpochRecord epoch) {

@@ -21,11 +21,11 @@ import picocli.CommandLine.Option;
 /** {@code pgbaton hold}. */
 @Command(
         name = "hold",
-        header = "Keeps pgbaton from beginning a recovery, for example during maintenance.",
+        header = "Prevent new failovers and switchovers, for example during maintenance.",
         description = {
             "",
-            "A recovery that is running goes on, and so do shrink, re-grow and re-adoption: a hold never"
-                    + " leaves a cluster half-way. A hold that stands already is replaced."
+            "A hold never leaves a cluster in an intermediate state: a failover in progress continues, and pgbaton still adjusts the"
+                    + " set of synchronous standbys and re-adopts an old primary. A new hold replaces an existing one."
         })
 public final class HoldCommand extends ClusterCommand {
 
@@ -38,7 +38,8 @@ public final class HoldCommand extends ClusterCommand {
     @Option(
             names = "--for",
             paramLabel = "TIME",
-            description = "End by itself after this, for example 30m, 2h (default: until release).")
+            description =
+                    "End the hold automatically after this time, for example 30m or 2h (default: hold until pgbaton release).")
     private @Nullable Duration length;
 
     @Mixin private final Reason reason = new Reason();
@@ -53,9 +54,9 @@ public final class HoldCommand extends ClusterCommand {
     protected void check() {
         if (length != null && (length.isZero() || length.compareTo(LONGEST) > 0)) {
             throw new WrongUsage(
-                    "--for takes a time above 0s and up to "
+                    "--for must be more than 0s and at most "
                             + Quantity.text(LONGEST)
-                            + "; without it the hold stands until it is released");
+                            + "; without --for, the hold lasts until it is released");
         }
     }
 
@@ -70,7 +71,13 @@ public final class HoldCommand extends ClusterCommand {
             return 0;
         }
         String end = until == null ? "until released" : "until " + Times.until(until, now);
-        top().out().println("cluster " + cluster + " held " + end + "; end it: pgbaton release");
+        top().out()
+                .println(
+                        "cluster "
+                                + cluster
+                                + " is on hold "
+                                + end
+                                + "; to end the hold, run: pgbaton release");
         before.filter(b -> b.inForce(now))
                 .map(b -> "replaced the hold by " + b.author() + ": " + b.reason())
                 .ifPresent(top().out()::println);

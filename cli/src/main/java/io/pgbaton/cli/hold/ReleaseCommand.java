@@ -13,17 +13,17 @@ import picocli.CommandLine.Option;
 /** {@code pgbaton release}. */
 @Command(
         name = "release",
-        header = "Ends a hold, or acknowledges a failover, so that recoveries may begin again.",
+        header = "End a hold, or acknowledge a failover, so that failovers can start again.",
         description = {
             "",
-            "After an automatic failover the cluster is held for failover.blockAfter; this ends that"
-                    + " too. Where nothing is held this is said, and the exit status is 0."
+            "After an automatic failover, the cluster is on hold for failover.blockAfter; this command also ends"
+                    + " that hold. If there is no hold, the command reports that and exits with status 0."
         })
 public final class ReleaseCommand extends ClusterCommand {
 
     @Option(
             names = "--ack",
-            description = "Only acknowledge a failover: a hold that a person has written stays.")
+            description = "Only acknowledge a failover, and keep a hold that an operator has set.")
     private boolean ack;
 
     public ReleaseCommand(Pgbaton top) {
@@ -40,7 +40,7 @@ public final class ReleaseCommand extends ClusterCommand {
         top().out()
                 .println(
                         held.map(hold -> told(cluster, hold))
-                                .orElse("cluster " + cluster + " was not held"));
+                                .orElse("cluster " + cluster + " was not on hold"));
         return 0;
     }
 
@@ -49,7 +49,7 @@ public final class ReleaseCommand extends ClusterCommand {
             case OPERATOR ->
                     "cluster "
                             + cluster
-                            + " released; it was held by "
+                            + " released; the hold was set by "
                             + hold.author()
                             + ": "
                             + hold.reason();
@@ -57,7 +57,7 @@ public final class ReleaseCommand extends ClusterCommand {
             case FLEET_BUDGET ->
                     "cluster "
                             + cluster
-                            + " released; it was held by the fleet's budget: "
+                            + " released; the hold was set by the fleet-wide failover budget: "
                             + hold.reason();
         };
     }

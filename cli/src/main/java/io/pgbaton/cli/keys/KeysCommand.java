@@ -9,9 +9,9 @@ import picocli.CommandLine.Spec;
 /** {@code pgbaton keys}. */
 @Command(
         name = "keys",
-        header = "Saves pgbaton's own keys of etcd to a file, or puts them back.",
+        header = "Save pgbaton's etcd keys to a file, or restore them.",
         synopsisSubcommandLabel = "COMMAND",
-        description = {"", "What to do when etcd is lost: docs/etcd-lost.md."})
+        description = {"", "See docs/etcd-lost.md for recovering from etcd data loss."})
 public final class KeysCommand implements Runnable {
 
     @Spec private CommandSpec spec;

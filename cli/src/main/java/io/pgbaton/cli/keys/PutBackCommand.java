@@ -25,11 +25,11 @@ import picocli.CommandLine.Parameters;
 /** {@code pgbaton keys restore}. */
 @Command(
         name = "restore",
-        header = "Puts the keys of a file back into etcd.",
+        header = "Restore pgbaton's etcd keys from a saved file.",
         description = {
             "",
-            "The nodes may have moved on since the file was written. So nothing is failed over before"
-                    + " you have said, for each cluster, that it may go on by what its nodes have on record:"
+            "The nodes' state may have changed since the file was saved. Failover therefore stays disabled until"
+                    + " you confirm, for each cluster, that the state recorded on its nodes applies:"
                     + " pgbaton apply -f FILE --recover CLUSTER."
         })
 final class PutBackCommand implements Callable<Integer> {
@@ -41,12 +41,13 @@ final class PutBackCommand implements Callable<Integer> {
 
     private final Pgbaton top;
 
-    @Parameters(paramLabel = "FILE", description = "What pgbaton keys save has written.")
+    @Parameters(paramLabel = "FILE", description = "A file written by pgbaton keys save.")
     private Path file = Path.of("");
 
     @Option(
             names = "--overwrite",
-            description = "Replace keys that etcd has, newer ones too; else nothing is done then.")
+            description =
+                    "Replace keys that already exist in etcd, even newer ones. Without this option, nothing is restored if any exist.")
     private boolean overwrite;
 
     @Mixin private final Author author = new Author();
@@ -71,14 +72,14 @@ final class PutBackCommand implements Callable<Integer> {
             top.printJson(Map.of("keys", keys.values().size(), "clusters", clusters));
             return 0;
         }
-        top.out().println(keys.values().size() + " keys put back, as of " + keys.saved());
+        top.out().println(keys.values().size() + " keys restored, as saved at " + keys.saved());
         clusters.forEach(
                 cluster ->
                         top.out()
                                 .println(
-                                        "nothing is failed over in "
+                                        "failover is disabled for "
                                                 + cluster
-                                                + " before you run: pgbaton apply -f FILE --recover "
+                                                + " until you run: pgbaton apply -f FILE --recover "
                                                 + cluster));
         return 0;
     }
@@ -105,10 +106,10 @@ final class PutBackCommand implements Callable<Integer> {
         List<String> taken = keys.values().keySet().stream().filter(there::containsKey).toList();
         if (!overwrite && !taken.isEmpty()) {
             throw new Trouble(
-                    "etcd has "
+                    "etcd already has "
                             + taken.size()
-                            + " of these keys already, and they may be newer; nothing was done; to replace"
-                            + " them all: --overwrite\n  "
+                            + " of these keys, and they may be newer; nothing was changed; to replace"
+                            + " them all, use --overwrite\n  "
                             + String.join("\n  ", taken.subList(0, Math.min(5, taken.size()))));
         }
     }
@@ -147,9 +148,9 @@ final class PutBackCommand implements Callable<Integer> {
             int to = Math.min(from + AT_ONCE, changes.size());
             if (ConfirmedWrite.commit(store, changes.subList(from, to)).isEmpty()) {
                 throw new Trouble(
-                        "someone else changes these keys just now; "
-                                + (from == 0 ? "nothing was done" : from + " were put back")
-                                + "; run this again with --overwrite");
+                        "these keys were changed concurrently; "
+                                + (from == 0 ? "nothing was restored" : from + " were restored")
+                                + "; run the command again with --overwrite");
             }
         }
     }

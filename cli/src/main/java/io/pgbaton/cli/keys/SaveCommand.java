@@ -12,17 +12,17 @@ import picocli.CommandLine.Parameters;
 /** {@code pgbaton keys save}. */
 @Command(
         name = "save",
-        header = "Saves what is declared and decided of all clusters to a new file.",
+        header = "Save the configuration and recorded state of all clusters to a new file.",
         description = {
             "",
-            "Only the user who runs this may read the file. It has no passwords, only the names of"
-                    + " their files."
+            "The file is readable only by the current user. It contains no passwords, only the names of"
+                    + " password files."
         })
 final class SaveCommand implements Callable<Integer> {
 
     private final Pgbaton top;
 
-    @Parameters(paramLabel = "FILE", description = "A file that does not exist yet.")
+    @Parameters(paramLabel = "FILE", description = "The file to create; it must not exist.")
     private Path file = Path.of("");
 
     SaveCommand(Pgbaton top) {

@@ -49,7 +49,7 @@ record SavedKeys(Instant saved, SortedMap<String, JsonNode> values) {
                             PosixFilePermissions.fromString("rw-------")));
             Files.writeString(file, root.toPrettyString() + "\n");
         } catch (FileAlreadyExistsException e) {
-            throw new Trouble(file + " exists; name a new file", e);
+            throw new Trouble(file + " already exists; specify a new file", e);
         } catch (IOException e) {
             throw new Trouble("cannot write " + file + ": " + e, e);
         }
@@ -59,7 +59,7 @@ record SavedKeys(Instant saved, SortedMap<String, JsonNode> values) {
     static SavedKeys read(Path file) {
         JsonNode root;
         try {
-            root = tree(FileText.of(file, "name the file that pgbaton keys save has written"));
+            root = tree(FileText.of(file, "specify a file written by pgbaton keys save"));
         } catch (IllegalArgumentException e) {
             throw new Trouble("cannot read " + file + ": " + e.getMessage(), e);
         }
@@ -73,12 +73,15 @@ record SavedKeys(Instant saved, SortedMap<String, JsonNode> values) {
                 .findFirst()
                 .ifPresent(
                         path -> {
-                            throw new Trouble(file + " has a key that is never saved: " + path);
+                            throw new Trouble(
+                                    file
+                                            + " contains a key that pgbaton keys save never writes: "
+                                            + path);
                         });
         try {
             return new SavedKeys(Instant.parse(root.path("saved").asText()), values);
         } catch (DateTimeException e) {
-            throw new Trouble(file + " does not say when it was saved", e);
+            throw new Trouble(file + " has no valid time in its saved field", e);
         }
     }
 

@@ -266,7 +266,7 @@ final class Binaries {
                                 new Trouble(
                                         "the control file of "
                                                 + data
-                                                + " cannot be read; look at it with pg_controldata"));
+                                                + " cannot be read; inspect it with pg_controldata"));
     }
 
     /**
@@ -358,11 +358,16 @@ final class Binaries {
     private static Trouble cannotRun(List<String> words, IOException e) {
         String program = words.getFirst();
         return new Trouble(
-                "cannot run " + program + ": " + e.getMessage() + "; say where it is by --bin", e);
+                "cannot run "
+                        + program
+                        + ": "
+                        + e.getMessage()
+                        + "; specify its directory with --bin",
+                e);
     }
 
     private static Trouble interrupted(InterruptedException e) {
         Thread.currentThread().interrupt();
-        return new Trouble("interrupted; run it again before PostgreSQL is started", e);
+        return new Trouble("interrupted; run the command again before starting PostgreSQL", e);
     }
 }

@@ -38,7 +38,7 @@ final class CopySource {
                                         source,
                                         ServerFactsQuery.parse(
                                                 List.of(row.strip().split("\\|", -1)), peer)))
-                .orElse(Optional.of("it does not answer"))
+                .orElse(Optional.of("it does not respond"))
                 .map(
                         why ->
                                 "the server at %s is not identified as %s: %s"

@@ -52,7 +52,7 @@ final class DataDirectory {
         this.data = data.toAbsolutePath().normalize();
         Path above = this.data.getParent();
         if (above == null) {
-            throw new Trouble(data + " is no data directory; correct --data");
+            throw new Trouble(data + " is not a data directory; correct --data");
         }
         this.parent = above;
         this.relocation = relocation;
@@ -85,9 +85,9 @@ final class DataDirectory {
         if (!Files.isDirectory(parent)) {
             throw new Trouble(
                     data
-                            + " cannot be made: "
+                            + " cannot be created: "
                             + parent
-                            + " is no folder; create it for the user that runs PostgreSQL, or correct"
+                            + " is not a directory; create it for the user that runs PostgreSQL, or correct"
                             + " --data");
         }
         if (!Files.exists(data) || halfDone() || new FirstCopy(data).interrupted()) {
@@ -98,11 +98,11 @@ final class DataDirectory {
                     && files.anyMatch(file -> !DataRelocation.beside(file))) {
                 throw new Trouble(
                         data
-                                + " has files and no PG_VERSION, so it is no data directory; correct"
+                                + " contains files but no PG_VERSION, so it is not a data directory; correct"
                                 + " --data, or empty it for a base backup");
             }
         } catch (NotDirectoryException e) {
-            throw new Trouble(data + " is no folder; correct --data", e);
+            throw new Trouble(data + " is not a directory; correct --data", e);
         } catch (IOException e) {
             throw failure("read", data, e);
         }
@@ -126,7 +126,7 @@ final class DataDirectory {
     boolean alone(Consumer<String> tell, BooleanSupplier work) {
         Optional<DataDirectoryLock> lock = lock();
         if (lock.isEmpty()) {
-            tell.accept("waits: another run of this works on its data");
+            tell.accept("is waiting: another run of node prepare is using its data directory");
             return false;
         }
         try (DataDirectoryLock _ = lock.get()) {
@@ -141,7 +141,7 @@ final class DataDirectory {
      */
     void requireStopped() {
         if (running()) {
-            throw new Trouble("a server runs on " + data + "; stop it first");
+            throw new Trouble("a server is running on " + data + "; stop it first");
         }
     }
 
@@ -232,7 +232,7 @@ final class DataDirectory {
             Files.move(copy, work, StandardCopyOption.ATOMIC_MOVE);
             sync(parent);
         } catch (IOException e) {
-            throw failure("exchange", data, e);
+            throw failure("replace", data, e);
         }
     }
 
@@ -253,7 +253,7 @@ final class DataDirectory {
     void putBefore() {
         if (!Files.exists(before)) {
             throw new Trouble(
-                    "its old data were deleted, so there is nothing to go back to; restore again");
+                    "the node's old data was deleted, so the restore cannot be undone; run a new restore");
         }
         try {
             if (!relocation.away()) {
@@ -268,7 +268,7 @@ final class DataDirectory {
             sync(before);
             relocation.putBack(before);
         } catch (IOException e) {
-            throw failure("put back", before, e);
+            throw failure("move back", before, e);
         }
         delete(work);
         delete(kept);
@@ -340,8 +340,12 @@ final class DataDirectory {
     String told() {
         List<String> there =
                 Stream.of(work, before, copy).filter(Files::exists).map(Path::toString).toList();
-        String trouble = data + " is not there: an earlier run stopped half-way; see " + there;
-        return trouble + ". Start none of them by hand; run this again once a primary is sealed";
+        String trouble =
+                data
+                        + " is missing, because an earlier run was interrupted; the data is in "
+                        + there;
+        return trouble
+                + ". Do not start a server on any of these; run the command again once the cluster has a primary (a sealed epoch)";
     }
 
     /** Returns whether the data directory has {@code standby.signal}. */
@@ -475,7 +479,7 @@ final class DataDirectory {
             relocation.takeAway(work);
             OwnFiles.move(work, kept);
         } catch (IOException e) {
-            throw failure("take away", data, e);
+            throw failure("move aside", data, e);
         }
     }
 
@@ -514,7 +518,7 @@ final class DataDirectory {
             relocation.putBack(work);
             delete(kept);
         } catch (IOException e) {
-            throw failure("put back", data, e);
+            throw failure("move back", data, e);
         }
     }
 
@@ -534,7 +538,13 @@ final class DataDirectory {
 
     private static Trouble failure(String verb, Path path, IOException e) {
         return new Trouble(
-                "cannot " + verb + " " + path + ": " + e + "; run this as the user that owns it",
+                "cannot "
+                        + verb
+                        + " "
+                        + path
+                        + ": "
+                        + e
+                        + "; run the command as the user that owns it",
                 e);
     }
 }

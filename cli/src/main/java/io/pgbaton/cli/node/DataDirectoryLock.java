@@ -34,7 +34,11 @@ final class DataDirectoryLock implements AutoCloseable {
             return Optional.empty();
         } catch (IOException e) {
             throw new Trouble(
-                    "cannot lock " + file + ": " + e + "; run this as the user that owns the data",
+                    "cannot lock "
+                            + file
+                            + ": "
+                            + e
+                            + "; run the command as the user that owns the data directory",
                     e);
         }
     }
@@ -53,7 +57,7 @@ final class DataDirectoryLock implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException e) {
-            throw new Trouble("cannot unlock: " + e, e);
+            throw new Trouble("cannot release the lock on the data directory: " + e, e);
         }
     }
 }

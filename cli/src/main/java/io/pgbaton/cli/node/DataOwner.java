@@ -27,7 +27,7 @@ record DataOwner(int user, int group) {
                     (int) Files.getAttribute(there, "unix:uid"),
                     (int) Files.getAttribute(there, "unix:gid"));
         } catch (IOException e) {
-            throw new Trouble("cannot read whose " + there + " is: " + e, e);
+            throw new Trouble("cannot determine the owner of " + there + ": " + e, e);
         }
     }
 
@@ -56,11 +56,13 @@ record DataOwner(int user, int group) {
             return OptionalInt.of(again.start().waitFor());
         } catch (IOException e) {
             throw new Trouble(
-                    "cannot become the user that owns the data: " + e + "; run this as that user",
+                    "cannot switch to the user that owns the data directory: "
+                            + e
+                            + "; run the command as that user",
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Trouble("interrupted; run it again before PostgreSQL is started", e);
+            throw new Trouble("interrupted; run the command again before starting PostgreSQL", e);
         }
     }
 }

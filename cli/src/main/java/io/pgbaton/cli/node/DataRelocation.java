@@ -59,9 +59,8 @@ final class DataRelocation {
                         point -> {
                             throw new Trouble(
                                     point
-                                            + " is a mount point within the data directory, so these data"
-                                            + " cannot be replaced; mount it elsewhere, and put a link to"
-                                            + " it there, then run this again");
+                                            + " is a mount point inside the data directory, so the data cannot be replaced;"
+                                            + " mount it elsewhere, replace it with a symbolic link, and run the command again");
                         });
     }
 

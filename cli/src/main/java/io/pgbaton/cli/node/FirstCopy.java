@@ -107,6 +107,7 @@ final class FirstCopy {
 
     private Trouble failure(IOException e) {
         return new Trouble(
-                "cannot write to " + data + ": " + e + "; run this as the user that owns it", e);
+                "cannot write to " + data + ": " + e + "; run the command as the user that owns it",
+                e);
     }
 }

@@ -58,7 +58,7 @@ final class HalfPromotion {
                             + directory.data()
                             + " a standby again: "
                             + e
-                            + "; run this as the user that owns it",
+                            + "; run the command as the user that owns it",
                     e);
         }
     }

@@ -26,7 +26,7 @@ record Identity(Binaries binaries) {
         String own = binaries.readable(data).map(ControlFile::system).orElse(wanted);
         if (!own.equals(wanted)) {
             throw new Trouble(
-                    "%s has another database (system identifier %s) than %s (%s), so it is left alone; move it away, or have it replaced: --reclone"
+                    "%s belongs to a different database cluster (system identifier %s) than %s (%s), and was not changed; move it elsewhere, or replace it with --reclone"
                             .formatted(data, own, source.name(), wanted));
         }
     }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 /** {@code pgbaton node}. */
 @Command(
         name = "node",
-        header = "On a database host: makes a node ready to start.",
+        header = "Prepare a node to start; run this on its database host.",
         synopsisSubcommandLabel = "prepare")
 public final class NodeCommand implements Runnable {
 

@@ -72,15 +72,16 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
                     node
                             + " cannot be rewound from "
                             + source.name()
-                            + ", and must not start as it is; to replace its data by a base backup,"
-                            + " run this again with --reclone");
+                            + ", and must not start with its current data; to replace the data with a base backup,"
+                            + " run the command again with --reclone");
         }
         volumes.check();
         DataRelocation.requireNoMountPointIn(work);
         DataDirectory.delete(work);
         binaries.renewSlot(SlotNames.of(follow.epoch(), node), source, spec);
         if (!binaries.baseBackup(work, volumes, source, spec)) {
-            throw new Trouble("no base backup of " + source.name() + "; run this again");
+            throw new Trouble(
+                    "the base backup of " + source.name() + " failed; run the command again");
         }
         unmark();
         return Optional.of(Rejoin.How.RECLONED);

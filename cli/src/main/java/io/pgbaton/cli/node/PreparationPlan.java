@@ -52,7 +52,8 @@ record PreparationPlan(
                         .orElseThrow(() -> new Trouble("no cluster file is stored for " + cluster));
         KnownServers servers = keys.servers(declared);
         ClusterSpec spec = keys.effective(declared);
-        RunByPatroni.refuse(spec, "the service patroni, which starts PostgreSQL, and remove this");
+        RunByPatroni.refuse(
+                spec, "the patroni service to start PostgreSQL, and stop running node prepare");
         DeclaredNodes.require(spec, name);
         ClusterHosts.keep(spec, servers);
         Preparation.Known known =

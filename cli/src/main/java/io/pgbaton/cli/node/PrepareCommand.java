@@ -32,59 +32,63 @@ import picocli.CommandLine.Option;
 /** {@code pgbaton node prepare}. */
 @Command(
         name = "prepare",
-        header = "Run before PostgreSQL starts: an old primary becomes a standby of the new one.",
+        header =
+                "Prepare a data directory before PostgreSQL starts: turn an old primary into a standby.",
         description = {
             "",
-            "The primary starts as it is, and so does a standby, unless it is on record as having left the"
-                    + " primary's line. A node that was primary before is rewound (pg_rewind) and follows;"
-                    + " while a recovery is under way that does not need it, or etcd does not answer, this"
-                    + " waits: it never guesses. One that was killed while it was being promoted is made a"
-                    + " standby again. An empty or missing data directory gets a base backup of the"
-                    + " primary. Run it as the user that owns the data directory, or as root, which"
-                    + " becomes that user; for example by systemd's ExecStartPre.",
+            "The current primary starts unchanged. So does a standby, unless it is recorded as having diverged from the"
+                    + " primary's timeline. An old primary is rewound with pg_rewind and becomes a standby. The command waits instead"
+                    + " of guessing while etcd is unreachable, or while a failover that does not need this node is in progress. A node"
+                    + " that was killed during its promotion is made a standby again. An empty or missing data directory gets a base"
+                    + " backup of the primary. Run the command as the owner of the data directory, or as root, which switches to that"
+                    + " user, for example from systemd's ExecStartPre.",
             "",
-            "Exit status: 0 PostgreSQL may be started, 1 it must not be, 3 there are no data and no"
-                    + " adopted cluster to copy them from: make a database (initdb), or a standby of"
-                    + " one (pg_basebackup)."
+            "Exit status: 0 PostgreSQL may be started, 1 it must not be started, 3 the node has no data and there is no"
+                    + " adopted cluster to clone: create a database (initdb) or a standby (pg_basebackup)."
         })
 final class PrepareCommand implements Callable<Integer> {
 
     private static final int NO_DATABASE_YET = 3;
     private static final long POLL_MILLIS = 500;
     private static final String CURE =
-            "bring its data back, or order a failover: pgbaton failover --force";
-    private static final String NO_ETCD = "etcd does not answer";
+            "restore its data directory, or force a failover: pgbaton failover --force";
+    private static final String NO_ETCD = "etcd is unreachable";
 
     private final Pgbaton top;
 
-    @Option(names = "--node", required = true, paramLabel = "NAME", description = "This node.")
+    @Option(
+            names = "--node",
+            required = true,
+            paramLabel = "NAME",
+            description = "Prepare this node, named as in the cluster file.")
     private String node = "";
 
     @Option(
             names = "--data",
             required = true,
             paramLabel = "FOLDER",
-            description = "Its data directory. It is renamed while it is worked on.")
+            description =
+                    "Use this data directory. It is renamed temporarily while it is modified.")
     private Path data = Path.of("");
 
     @Option(
             names = "--bin",
             paramLabel = "FOLDER",
             description =
-                    "Where pg_rewind, pg_basebackup and pg_controldata are (default: on the PATH).")
+                    "Run pg_rewind, pg_basebackup and pg_controldata from this directory (default: search the PATH).")
     private @Nullable Path bin;
 
     @Option(
             names = "--reclone",
             description =
-                    "Take a fresh base backup where pg_rewind cannot help; the data that are there are"
-                            + " deleted (default: as rejoin.reclone of the cluster file says).")
+                    "Delete the node's data and take a new base backup if pg_rewind cannot repair"
+                            + " it (default: follow rejoin.reclone in the cluster file).")
     private boolean reclone;
 
     @Option(
             names = "--discard",
             description =
-                    "Keep no copy of data that have commits from before the other site took the writes (docs/sites.md).")
+                    "After a site failover, do not save a copy of a data directory with commits that the new active site lacks (docs/sites.md).")
     private boolean discard;
 
     private @Nullable SiteTurn site;
@@ -109,7 +113,7 @@ final class PrepareCommand implements Callable<Integer> {
         directory.claim();
         finishFirstCopy(directory);
         if (directory.halfDone()) {
-            tell("goes on where an earlier run stopped");
+            tell("is resuming an interrupted run");
         }
         try (Store store = top.store()) {
             int status = prepared(store, directory);
@@ -119,7 +123,7 @@ final class PrepareCommand implements Callable<Integer> {
             }
             return status;
         } catch (UnknownEngine e) {
-            tell("is left as it is: " + e.getMessage());
+            tell("is left unchanged: " + e.getMessage());
             return 0;
         }
     }
@@ -157,11 +161,12 @@ final class PrepareCommand implements Callable<Integer> {
         while (true) {
             switch (turn(upgrade, store, named)) {
                 case START -> {
-                    tell("starts; its side follows the one that serves");
+                    tell(
+                            "starts on the inactive side of the major upgrade, which replicates from the active side");
                     return 0;
                 }
                 case REMOVED -> {
-                    tell("is removed: the cluster goes on with another major version");
+                    tell("was removed: the cluster continues on another major version");
                     return 1;
                 }
                 case AGAIN -> {
@@ -183,7 +188,7 @@ final class PrepareCommand implements Callable<Integer> {
             if (named != null && directory.empty()) {
                 Optional<Boolean> declared = declared(store, named);
                 if (declared.isEmpty()) {
-                    tell("waits: " + silence);
+                    tell("is waiting: " + silence);
                     top.external().sleep(POLL_MILLIS);
                     continue;
                 }
@@ -208,7 +213,7 @@ final class PrepareCommand implements Callable<Integer> {
                         if (!cutAtForks(directory, plan.orElseThrow())) {
                             break;
                         }
-                        tell("starts as it is: " + why);
+                        tell("starts unchanged: " + why);
                         return 0;
                     }
                     if (plan.filter(PreparationPlan::adopted).isEmpty()) {
@@ -216,14 +221,14 @@ final class PrepareCommand implements Callable<Integer> {
                     }
                     // Keep waiting: an empty database created under this node's name would be taken
                     // for the cluster's data.
-                    tell("waits: " + why + ", and " + data + " is empty; " + CURE);
+                    tell("is waiting: " + why + ", and " + data + " is empty; " + CURE);
                 }
                 case Preparation.Follow follow -> {
                     if (follow(store, directory, follow)) {
                         return 0;
                     }
                 }
-                case Preparation.Wait(String why) -> tell("waits: " + why);
+                case Preparation.Wait(String why) -> tell("is waiting: " + why);
             }
             top.external().sleep(POLL_MILLIS);
         }
@@ -258,7 +263,7 @@ final class PrepareCommand implements Callable<Integer> {
         } catch (StoreUnavailable e) {
             // The node may have reported that it is stopped, so it must not start based on earlier
             // state.
-            tell("waits: " + silence(e));
+            tell("is waiting: " + silence(e));
             return RestorationTurn.Turn.AGAIN;
         }
     }
@@ -268,7 +273,7 @@ final class PrepareCommand implements Callable<Integer> {
         try {
             return upgrade.take(store, named == null ? top.cluster(store) : named);
         } catch (StoreUnavailable e) {
-            tell("waits: " + silence(e));
+            tell("is waiting: " + silence(e));
             return UpgradeTurn.Turn.AGAIN;
         }
     }
@@ -288,7 +293,7 @@ final class PrepareCommand implements Callable<Integer> {
     }
 
     private int noDatabaseYet(String why) {
-        tell("has no data yet: " + why + "; make a database, or copy the primary's");
+        tell("has no data yet: " + why + "; create a database, or clone the primary");
         return NO_DATABASE_YET;
     }
 
@@ -306,7 +311,7 @@ final class PrepareCommand implements Callable<Integer> {
                             directory.requireStopped();
                             half.undo();
                             tell(
-                                    "was killed while it was being promoted, and is the standby again that it was");
+                                    "was killed during its promotion, and has been made a standby again");
                             return true;
                         });
         if (!done) {
@@ -382,14 +387,14 @@ final class PrepareCommand implements Callable<Integer> {
         Optional<String> unidentified =
                 CopySource.objection(plan.servers(), primary, new Binaries(bin));
         if (unidentified.isPresent()) {
-            tell("waits: " + unidentified.get());
+            tell("is waiting: " + unidentified.get());
             return false;
         }
         if (!reclone) {
             new Identity(new Binaries(bin))
                     .check(node, directory.data(), spec.nodeOrThrow(primary), spec);
         }
-        tell("becomes a standby of " + primary + " in epoch " + epoch);
+        tell("is becoming a standby of " + primary + " in epoch " + epoch);
         if (directory.empty()) {
             return followEmpty(store, directory, follow, plan);
         }
@@ -419,7 +424,9 @@ final class PrepareCommand implements Callable<Integer> {
             lost =
                     (left == null ? old.lost(plan.known(), follow) : site(directory).lost(left))
                             .orElse(null);
-            tell("gives up what only it has: " + (lost == null ? "not known" : lost));
+            tell(
+                    "is discarding the WAL that no other node has: "
+                            + (lost == null ? "amount unknown" : lost));
         }
         Optional<Path> kept =
                 left == null ? Optional.empty() : site(directory).keep(left, lost, discard);
@@ -483,15 +490,15 @@ final class PrepareCommand implements Callable<Integer> {
         raised.forEach(
                 limit ->
                         tell(
-                                "has %s = %s now, as its primary does"
+                                "now has %s = %s, to match its primary"
                                         .formatted(limit.name(), limit.value())));
         return raised;
     }
 
     private static String noAnswer(String primary) {
-        return "waits: "
+        return "is waiting: "
                 + primary
-                + " does not answer, or does not let the replication role in (its log tells)";
+                + " is unreachable, or rejects the replication role (see its server log)";
     }
 
     /**
@@ -505,15 +512,16 @@ final class PrepareCommand implements Callable<Integer> {
             Store store, DataDirectory directory, Preparation.Follow follow, PreparationPlan plan) {
         ClusterSpec spec = plan.spec();
         if (!mayReclone(spec)) {
-            String needed = " cannot be sealed without it; --reclone has it copied from there";
-            tell("waits: " + follow.primary() + needed);
+            String needed =
+                    " needs this node as a standby before it can accept writes; run the command with --reclone to clone it";
+            tell("is waiting: " + follow.primary() + needed);
             return false;
         }
         Binaries binaries = new Binaries(bin);
         ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
         if (!binaries.baseBackup(directory.copy(), Volumes.NONE, source, spec)) {
-            String untouched = "; its data are as they were; run this again";
-            throw new Trouble("no base backup of " + source.name() + untouched);
+            String untouched = " failed, and this node's data is unchanged; run the command again";
+            throw new Trouble("the base backup of " + source.name() + untouched);
         }
         Optional<PreparationPlan> current = still(follow, store, directory);
         if (current.isEmpty()) {
@@ -525,10 +533,7 @@ final class PrepareCommand implements Callable<Integer> {
         directory.putBack(settings(plan, follow));
         record(store, new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, lost, now(), false));
         tell(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
-        tell(
-                "keeps its data from before in "
-                        + directory.before()
-                        + " until somebody deletes them");
+        tell("keeps its previous data in " + directory.before() + " until you delete it");
         return true;
     }
 
@@ -551,7 +556,7 @@ final class PrepareCommand implements Callable<Integer> {
             Key<Rejoin> key = Key.rejoin(top.cluster(store), rejoin.epoch(), node);
             ConfirmedWrite.put(store, key, store.get(key), rejoin);
         } catch (StoreUnavailable e) {
-            tell("could not put on record that it was " + rejoin.how().label());
+            tell("could not record in etcd that it was " + rejoin.how().label());
         }
     }
 

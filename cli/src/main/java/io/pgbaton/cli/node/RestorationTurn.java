@@ -110,14 +110,19 @@ final class RestorationTurn {
                 yield Turn.AGAIN;
             }
             case BackInTime.Undo u ->
-                    alone(report, "gets its own data back", _ -> directory.putBefore());
+                    alone(
+                            report,
+                            "is switching back to its previous data",
+                            _ -> directory.putBefore());
             case BackInTime.Restore r ->
-                    alone(report, "reads the repository", data::fromRepository);
+                    alone(report, "is restoring from the backup repository", data::fromRepository);
             case BackInTime.Copy(Restoration same, String from) -> {
                 RestoredNode source = nodes(keys).get(from);
                 long size = source == null ? 0 : source.size();
                 yield alone(
-                        report, "copies " + from, told -> data.fromNode(from, size, node, told));
+                        report,
+                        "is cloning " + from,
+                        told -> data.fromNode(from, size, node, told));
             }
         };
     }
@@ -133,7 +138,7 @@ final class RestorationTurn {
                 && told.order().equals(report.order().id())
                 && report.order().state() == Restoration.State.CANCELLED
                 && told.step() == RestoredNode.Step.READY) {
-            report.stopped("has its own data");
+            report.stopped("has its previous data");
         }
         if (Files.exists(directory.begunCopy())) {
             directory

@@ -90,22 +90,22 @@ record RestoredData(
         ClusterSpec.Node source = spec.nodeOrThrow(from);
         while (!binaries.lets(source, spec)) {
             progress.accept(
-                    "waits until "
+                    "is waiting for "
                             + source.address()
-                            + " answers, and lets the replication role in; a new host may have got"
-                            + " settings with the backup, such as listen_addresses");
+                            + " to accept connections from the replication role; on a new host, check settings"
+                            + " that were restored with the backup, such as listen_addresses");
             LockSupport.parkNanos(REST_NANOS);
         }
         Path copy = directory.copy();
         long free = directory.room();
         if (free < size) {
             makeRoom(
-                    "%d MB are free beside the old data, and the copy takes %d MB"
+                    "only %d MB are free next to the old data, but the restored data needs %d MB"
                             .formatted(free >> MEGABYTE, size >> MEGABYTE));
         }
         if (!binaries.baseBackup(copy, Volumes.NONE, source, spec)) {
             throw new Trouble(
-                    "no base backup of " + from + "; PostgreSQL's log on this host tells");
+                    "the base backup of " + from + " failed; see PostgreSQL's log on this host");
         }
         directory.exchange();
         directory.putBack(settings(Conninfo.of(spec, node, from)), true, order.promise());
@@ -142,7 +142,7 @@ record RestoredData(
         if (!order.discard()) {
             throw new Trouble(
                     why
-                            + "; make room there, or let the old data be deleted: pgbaton restore --discard");
+                            + "; free up disk space, or allow deleting the old data: pgbaton restore --discard");
         }
         directory.discard();
     }

@@ -154,7 +154,7 @@ final class SiteTurn {
             return Optional.empty();
         }
         tell.accept(
-                "has commits that the other site may lack, and keeps a copy of its data in "
+                "has commits that the other site may lack; saving a copy of its data directory in "
                         + kept);
         Path copy = directory.copy();
         try {
@@ -167,7 +167,7 @@ final class SiteTurn {
         }
         DataDirectory.delete(copy);
         throw new Trouble(
-                "%s may have commits that nobody else has, and no copy could be made in %s; make room there, or save %s elsewhere and run this again with --discard"
+                "%s may have commits that no other node has, and saving a copy in %s failed; free up disk space, or save %s elsewhere and run again with --discard"
                         .formatted(node, kept, directory.work()));
     }
 }

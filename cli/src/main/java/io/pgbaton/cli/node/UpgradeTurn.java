@@ -117,7 +117,7 @@ final class UpgradeTurn {
                         : Turn.AGAIN;
             }
             if (node.equals(order.first())) {
-                return alone("copies " + source().name(), this::upgrade);
+                return alone("is cloning " + source().name(), this::upgrade);
             }
             boolean ready =
                     keys.get(Key.upgraded(cluster, order.first()))
@@ -126,9 +126,9 @@ final class UpgradeTurn {
                             .filter(its -> its.step() == Step.READY)
                             .isPresent();
             if (ready) {
-                return alone("copies " + order.first(), this::copy);
+                return alone("is cloning " + order.first(), this::copy);
             }
-            String waits = "waits for the data of " + order.first();
+            String waits = "is waiting for the data of " + order.first();
             tell.accept(waits);
             put(Step.WORKING, null, waits);
             return Turn.AGAIN;
@@ -156,8 +156,8 @@ final class UpgradeTurn {
 
         private MajorUpgrade awaitSlots(String copy, Consumer<String> progress) {
             copied = copy;
-            progress.accept("waits for the slots that its copy needs");
-            working("waits for the slots that its copy needs");
+            progress.accept("is waiting for the replication slots that its copy needs");
+            working("is waiting for the replication slots that its copy needs");
             while (true) {
                 Optional<MajorUpgrade> now = now();
                 if (now.isPresent() && copy.equals(now.get().copy())) {
@@ -174,9 +174,9 @@ final class UpgradeTurn {
 
         private Turn remove() {
             if (!directory.empty() || directory.halfDone()) {
-                alone("deletes its data", _ -> directory.remove());
+                alone("is deleting its data", _ -> directory.remove());
             }
-            put(Step.REMOVED, null, "has no data any more");
+            put(Step.REMOVED, null, "has deleted its data");
             return Turn.REMOVED;
         }
 

@@ -37,7 +37,7 @@ record UpgradedData(
         awaitAccess(primary, progress);
         awaitAccess(source, progress);
         binaries.renewSlot(SideDatabases.COPY_SLOT, primary, spec);
-        progress.accept("copies " + source.name());
+        progress.accept("is cloning " + source.name());
         take(source);
     }
 
@@ -48,7 +48,7 @@ record UpgradedData(
     void upgrade(MajorUpgrade slots, int port, Consumer<String> progress) {
         Path copy = directory.begunCopy();
         UpgradedCopy upgraded = new UpgradedCopy(copy, directory.made(), order.to());
-        progress.accept("replays what was written since the copy");
+        progress.accept("is replaying the WAL written since the base backup");
         UpgradedCopy.Replayed replayed =
                 upgraded.replay(
                         Conninfo.login(spec, order.publisher()) + " dbname=postgres",
@@ -71,7 +71,8 @@ record UpgradedData(
      */
     private boolean taken(
             UpgradedCopy upgraded, UpgradedCopy.Replayed replayed, Consumer<String> progress) {
-        progress.accept("is upgraded from PostgreSQL %d to %d".formatted(order.from(), order.to()));
+        progress.accept(
+                "is being upgraded from PostgreSQL %d to %d".formatted(order.from(), order.to()));
         try {
             upgraded.upgrade(replayed);
             return true;
@@ -79,7 +80,7 @@ record UpgradedData(
             progress.accept(
                     UpgradedNode.STUCK
                             + e.getMessage()
-                            + "; install what this host lacks, or mend it in the cluster and begin again: pgbaton major-upgrade cancel");
+                            + "; install what is missing on this host, or run pgbaton major-upgrade cancel, fix the problem in the cluster and start again");
             for (int i = 0; i < AGAIN_SECONDS; i++) {
                 rest();
             }
@@ -92,7 +93,7 @@ record UpgradedData(
     /** Clones the first node of the new side, and configures the clone as its standby. */
     void fromFirst(ClusterSpec.Node first, String node, Consumer<String> progress) {
         awaitAccess(first, progress);
-        progress.accept("copies " + first.name());
+        progress.accept("is cloning " + first.name());
         take(first);
         directory.keepEarlier();
         directory.exchange();
@@ -103,9 +104,9 @@ record UpgradedData(
     private void take(ClusterSpec.Node source) {
         if (!binaries.baseBackup(directory.copy(), Volumes.NONE, source, spec)) {
             throw new Trouble(
-                    "no base backup of "
+                    "the base backup of "
                             + source.name()
-                            + "; PostgreSQL's log on this host tells, and that of "
+                            + " failed; see PostgreSQL's log on this host and on "
                             + source.name());
         }
     }
@@ -113,9 +114,9 @@ record UpgradedData(
     private void awaitAccess(ClusterSpec.Node source, Consumer<String> progress) {
         while (!binaries.lets(source, spec)) {
             progress.accept(
-                    "waits until "
+                    "is waiting for "
                             + source.address()
-                            + " answers, and lets the replication role in (its log tells)");
+                            + " to accept connections from the replication role (see its server log)");
             rest();
         }
     }
@@ -127,7 +128,7 @@ record UpgradedData(
      */
     static void rest() {
         if (Thread.currentThread().isInterrupted()) {
-            throw new BackupTrouble("it was taken back");
+            throw new BackupTrouble("the upgrade was canceled");
         }
         LockSupport.parkNanos(REST_NANOS);
     }

@@ -76,7 +76,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                     Files.isSymbolicLink(log) ? Optional.of(log.toRealPath()) : Optional.empty(),
                     Files.exists(version) ? Files.readString(version).strip() : "");
         } catch (IOException e) {
-            throw new Trouble("cannot read where the links of " + data + " lead: " + e, e);
+            throw new Trouble("cannot resolve the symbolic links in " + data + ": " + e, e);
         }
     }
 
@@ -107,11 +107,9 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                                                 disk -> {
                                                     throw new Trouble(
                                                             disk
-                                                                    + " belongs to the server on "
+                                                                    + " is also used by the running server on "
                                                                     + other
-                                                                    + ", too, which runs; have the"
-                                                                    + " links of these data lead to"
-                                                                    + " folders of their own");
+                                                                    + "; point this data directory's symbolic links to separate directories");
                                                 }));
     }
 
@@ -147,9 +145,8 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                                         path -> {
                                             throw new Trouble(
                                                     path
-                                                            + " is none of PostgreSQL's, and stands in the"
-                                                            + " way of a base backup; move it elsewhere,"
-                                                            + " then run this again");
+                                                            + " is not a WAL file and blocks the base backup; move it elsewhere,"
+                                                            + " then run the command again");
                                         }));
     }
 

@@ -22,8 +22,8 @@ import picocli.CommandLine.Command;
 /** {@code pgbaton receivers}. */
 @Command(
         name = "receivers",
-        header = "Shows whom the gateway tells of alerts, and how that goes.",
-        description = {"", "A receiver is declared by pgbaton apply -f FILE; see docs/gateway.md."})
+        header = "List the alert receivers and their delivery status.",
+        description = {"", "To add a receiver, run pgbaton apply -f FILE; see docs/gateway.md."})
 public final class ReceiversCommand implements Callable<Integer> {
 
     private final Pgbaton top;
@@ -79,7 +79,7 @@ public final class ReceiversCommand implements Callable<Integer> {
         return new Trouble(
                 "there is no receiver "
                         + name
-                        + "; known: "
+                        + "; known receivers: "
                         + (known.isEmpty() ? "none" : String.join(", ", known)));
     }
 
@@ -121,11 +121,11 @@ public final class ReceiversCommand implements Callable<Integer> {
             return unread;
         }
         if (delivery == null) {
-            return "was not told anything yet";
+            return "nothing sent yet";
         }
         String trouble = delivery.trouble();
         return trouble == null
-                ? "accepts, since " + Times.seconds(delivery.since())
-                : "NOT REACHED since " + Times.seconds(delivery.since()) + ": " + trouble;
+                ? "accepting alerts since " + Times.seconds(delivery.since())
+                : "FAILING since " + Times.seconds(delivery.since()) + ": " + trouble;
     }
 }

@@ -15,12 +15,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code pgbaton receivers remove}. */
-@Command(name = "remove", header = "Takes a receiver away: it is told nothing more.")
+@Command(name = "remove", header = "Remove a receiver, so that it gets no more alerts.")
 final class RemoveCommand implements Callable<Integer> {
 
     private final Pgbaton top;
 
-    @Parameters(paramLabel = "NAME", description = "As pgbaton receivers shows it.")
+    @Parameters(
+            paramLabel = "NAME",
+            description = "The receiver's name, as listed by pgbaton receivers.")
     private String name = "";
 
     RemoveCommand(Pgbaton top) {
@@ -37,13 +39,13 @@ final class RemoveCommand implements Callable<Integer> {
                 throw new Trouble(
                         "receiver "
                                 + name
-                                + " was changed by someone else just now; look at it with pgbaton receivers"
-                                + " and run this again");
+                                + " was changed concurrently; check it with pgbaton receivers,"
+                                + " then run the command again");
             }
             if (top.json()) {
                 top.printJson(Map.of("receiver", name, "outcome", "removed"));
             } else {
-                top.out().println("receiver " + name + " is removed");
+                top.out().println("receiver " + name + " was removed");
             }
             return 0;
         }

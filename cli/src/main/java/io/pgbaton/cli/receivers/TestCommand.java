@@ -22,15 +22,21 @@ import picocli.CommandLine.Parameters;
 /** {@code pgbaton receivers test}. */
 @Command(
         name = "test",
-        header = "Has the gateway send a test alert to a receiver, and shows whether it arrives.",
-        description = {"", "The test alert does not end by itself: close it at the receiver."})
+        header =
+                "Send a test alert to a receiver through the gateway, and show whether it arrives.",
+        description = {
+            "",
+            "The test alert is not resolved automatically; close it at the receiver."
+        })
 final class TestCommand implements Callable<Integer> {
 
     private static final long POLL_MILLIS = 200;
 
     private final Pgbaton top;
 
-    @Parameters(paramLabel = "NAME", description = "As pgbaton receivers shows it.")
+    @Parameters(
+            paramLabel = "NAME",
+            description = "The receiver's name, as listed by pgbaton receivers.")
     private String name = "";
 
     @Mixin private final Author author = new Author();
@@ -50,17 +56,24 @@ final class TestCommand implements Callable<Integer> {
                             UUID.randomUUID().toString(), author.name(), Instant.now(), null, null);
             Key<Sample> key = ReceiverKeys.sample(name);
             if (ConfirmedWrite.put(store, key, store.get(key), asked).isEmpty()) {
-                throw new Trouble("somebody else tests " + name + " just now; run this again");
+                throw new Trouble(
+                        "another test of receiver "
+                                + name
+                                + " is in progress; run the command again");
             }
             String trouble = answer(store, key, asked).trouble();
             if (trouble != null) {
-                throw new Trouble("receiver " + name + " was not told: " + trouble);
+                throw new Trouble(
+                        "receiver " + name + " did not accept the test alert: " + trouble);
             }
             if (top.json()) {
                 top.printJson(Map.of("receiver", name, "outcome", "accepted"));
             } else {
                 top.out()
-                        .println("receiver " + name + " has accepted a test alert; close it there");
+                        .println(
+                                "receiver "
+                                        + name
+                                        + " accepted the test alert; close it at the receiver");
             }
             return 0;
         }
@@ -70,7 +83,10 @@ final class TestCommand implements Callable<Integer> {
         while (Instant.now().isBefore(asked.asked().plus(Sample.PATIENCE))) {
             Optional<Versioned<Sample>> found = store.get(key);
             if (found.filter(sample -> sample.value().id().equals(asked.id())).isEmpty()) {
-                throw new Trouble("somebody else tests " + name + " just now; run this again");
+                throw new Trouble(
+                        "another test of receiver "
+                                + name
+                                + " is in progress; run the command again");
             }
             if (found.get().value().answered() != null) {
                 ConfirmedWrite.commit(store, Change.delete(key, found.get()));
@@ -79,7 +95,7 @@ final class TestCommand implements Callable<Integer> {
             Thread.sleep(POLL_MILLIS);
         }
         throw new Trouble(
-                "no gateway has sent the test within %d s; is one running, of this version? See curl http://HOST:8080/q/health/ready"
+                "no gateway sent the test alert within %d s; check that a gateway of this version is running: curl http://HOST:8080/q/health/ready"
                         .formatted(Sample.PATIENCE.toSeconds()));
     }
 }

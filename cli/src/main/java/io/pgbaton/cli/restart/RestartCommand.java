@@ -19,19 +19,18 @@ import picocli.CommandLine.Option;
 /** {@code pgbaton restart}. */
 @Command(
         name = "restart",
-        header = "Restarts nodes one after the other, for settings that wait for a restart.",
+        header = "Perform a rolling restart of the nodes that have settings pending a restart.",
         description = {
             "",
-            "Standbys first, by the cluster file's restart.command, each only while all others are in sync;"
-                    + " then a switchover, after which the old primary is restarted. Nodes for which no"
-                    + " setting waits (pg_settings.pending_restart) are left alone. It ends where one does"
-                    + " not come back.",
+            "The standbys are restarted first, with the cluster file's restart.command, and each only while all others are"
+                    + " in sync. The primary is restarted last, after a switchover. Nodes without pending settings"
+                    + " (pg_settings.pending_restart) are skipped. The rolling restart stops if a node does not come back.",
             "",
             "No node is stopped unless all remaining ones pass a check of their configuration files,"
                     + " preloaded libraries, TLS files and limits. To lower max_connections or a similar"
-                    + " limit the primary must be restarted first; the command then refuses, and prints the steps.",
+                    + " limit, the primary must be restarted first; the command then refuses, and prints the steps.",
             "",
-            "Exit status: 0 all are back (with --dry-run: shown), 1 not."
+            "Exit status: 0 all nodes are running again (with --dry-run: the plan was shown), 1 otherwise."
         })
 public final class RestartCommand extends ClusterCommand {
 
@@ -40,16 +39,19 @@ public final class RestartCommand extends ClusterCommand {
     @Option(
             names = "--node",
             paramLabel = "NODE",
-            description = "Only this one, whether a setting waits for it or not.")
+            description = "Restart only this node, even if it has no pending settings.")
     private @Nullable String node;
 
-    @Option(names = "--dry-run", description = "Only show what would be restarted, and for what.")
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Show which nodes would be restarted and for which settings, and change nothing.")
     private boolean dryRun;
 
     @Option(
             names = "--cancel",
             description =
-                    "End one that runs: whoever is being restarted comes back, nobody else goes.")
+                    "Cancel the rolling restart in progress. The current node finishes its restart, and no other node is restarted.")
     private boolean cancel;
 
     @Mixin private final Author author = new Author();
@@ -61,7 +63,7 @@ public final class RestartCommand extends ClusterCommand {
     @Override
     protected void check() {
         if (cancel && (dryRun || node != null)) {
-            throw new WrongUsage("--cancel ends the one that runs; leave --node and --dry-run out");
+            throw new WrongUsage("--cancel cannot be combined with --node or --dry-run");
         }
     }
 
@@ -115,14 +117,15 @@ public final class RestartCommand extends ClusterCommand {
                     case DONE -> answer == null ? "every node is back in sync" : answer;
                     case CHECKED ->
                             request.stops().isEmpty()
-                                    ? "no setting waits for a restart"
-                                    : "these would be restarted, in this order"
+                                    ? "no setting is pending a restart"
+                                    : "these nodes would be restarted, in this order"
                                             + (answer == null ? "" : "; " + answer);
-                    case CANCELLED -> "the rolling restart is ended: " + answer;
+                    case CANCELLED -> "the rolling restart was canceled: " + answer;
                     case REFUSED ->
-                            "the rolling restart is refused, nothing was touched: " + answer;
+                            "the rolling restart was refused, and nothing was changed: " + answer;
                     case STOPPED -> "the rolling restart ended early: " + answer;
-                    case ASKED, RUNNING -> throw new IllegalStateException("not over: " + request);
+                    case ASKED, RUNNING ->
+                            throw new IllegalStateException("request has not ended: " + request);
                 };
         (good ? top().out() : top().err())
                 .println((good ? "cluster " + cluster + ": " : "pgbaton: ") + said);

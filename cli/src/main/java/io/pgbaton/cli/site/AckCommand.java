@@ -12,8 +12,8 @@ import picocli.CommandLine.Command;
 /** {@code pgbaton site ack}. */
 @Command(
         name = "ack",
-        header = "Says that you have seen to what this site's nodes kept aside: the alert ends.",
-        description = {"", "No file is deleted."})
+        header = "Acknowledge the lost commits that this site's nodes saved, and clear the alert.",
+        description = {"", "The saved data directories are not deleted."})
 final class AckCommand extends ClusterCommand {
     AckCommand(Pgbaton top) {
         super(top);
@@ -31,13 +31,13 @@ final class AckCommand extends ClusterCommand {
                     .println(
                             "no node of site "
                                     + sites.here()
-                                    + " has anything kept aside on record");
+                                    + " has a saved data directory to acknowledge");
         } else {
             seen.forEach(
                     rejoin ->
                             top().out()
                                     .println(
-                                            "%s: %s stays until you delete it"
+                                            "%s: %s is kept until you delete it"
                                                     .formatted(rejoin.node(), rejoin.kept())));
         }
         return 0;

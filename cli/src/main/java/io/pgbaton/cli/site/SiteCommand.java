@@ -9,11 +9,12 @@ import picocli.CommandLine.Spec;
 /** {@code pgbaton site}. */
 @Command(
         name = "site",
-        header = "Shows the two data centres of a cluster, or moves the writes to this one.",
+        header =
+                "Show the two sites (data centers) of a cluster, or make this site the active one.",
         synopsisSubcommandLabel = "COMMAND",
         description = {
             "",
-            "Each site has its own etcd: --etcd says where the command is given. See docs/sites.md."
+            "Each site has its own etcd, so --etcd selects the site that the command applies to. See docs/sites.md."
         })
 public final class SiteCommand implements Runnable {
     @Spec private CommandSpec spec;

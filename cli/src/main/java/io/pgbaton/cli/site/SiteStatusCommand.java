@@ -18,12 +18,12 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         header =
-                "Shows who serves, how far the other site is behind, and until when its data are complete.",
+                "Show the active site, the standby site's lag, and up to what time its data is complete.",
         description = {
             "",
-            "It is what the failover-coordinator of this site has seen within the last seconds.",
+            "The output is what this site's failover-coordinator observed in the last few seconds.",
             "",
-            "Exit status: 0 it is shown, 1 nothing is known of the present."
+            "Exit status: 0 the status is current, 1 no current status is available."
         })
 final class SiteStatusCommand extends ClusterCommand {
     SiteStatusCommand(Pgbaton top) {
@@ -39,13 +39,13 @@ final class SiteStatusCommand extends ClusterCommand {
                         .orElseThrow(
                                 () ->
                                         new Trouble(
-                                                "no failover-coordinator of site %s has told of the sites yet; see pgbaton status"
+                                                "no failover-coordinator of site %s has reported the sites' status yet; see pgbaton status"
                                                         .formatted(sites.here())));
         if (top().json()) {
             top().printJson(report);
         } else {
             top().out().println(report.told(now()) + "\n\n" + nodes(report));
-            report.lost().forEach(line -> top().out().println("\nKept aside: " + line));
+            report.lost().forEach(line -> top().out().println("\nSaved data: " + line));
         }
         return report.holds(now()) ? 0 : 1;
     }

@@ -21,42 +21,47 @@ import picocli.CommandLine.Option;
 /** {@code pgbaton site take}. */
 @Command(
         name = "take",
-        header = "Has this site serve: handed over by the other one, or by force after a disaster.",
+        header =
+                "Make this site the active one: a planned switchover, or with --force a disaster failover.",
         description = {
             "",
-            "Without --force both sites check what stands against it, and the other one hands the writes over: no commit is lost, and clients of PgBouncer only wait. It needs restart.command.",
+            "Without --force, both sites run pre-flight checks, and the other site hands over the primary role. No"
+                    + " commit is lost, and PgBouncer clients only wait. This requires restart.command.",
             "",
-            "With --force the other site is not asked. What is lost is shown, and this site's name has to be typed. A site that served last, and waits for the other one's word, goes on by it.",
+            "With --force, the other site does not take part. The command shows the data loss and"
+                    + " asks you to type this site's name. --force also reactivates a site that was active"
+                    + " last and is waiting for a response from the other site.",
             "",
-            "Exit status: 0 this site serves (with --dry-run: it could), 1 it does not."
+            "Exit status: 0 this site is active (with --dry-run: it can become active), 1 otherwise."
         })
 final class TakeCommand extends ClusterCommand {
-    @Option(names = "--dry-run", description = "Only show what stands for and against it.")
+    @Option(names = "--dry-run", description = "Run the pre-flight checks and change nothing.")
     private boolean dryRun;
 
     @Option(
             names = "--force",
-            description = "The other site is lost, and so is what it has not sent.")
+            description =
+                    "Fail over without the other site. Commits that have not been replicated to this site are lost.")
     private boolean force;
 
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
             converter = OneLine.class,
-            description = "With --force: why; goes on record with the author.")
+            description = "With --force: state the reason, which is recorded with the author.")
     private @Nullable String reason;
 
     @Option(
             names = "--fenced",
             description =
-                    "With --force: you have made sure that the other site's silent nodes are off, or cut from all clients.")
+                    "With --force: confirm that the other site's unresponsive nodes are powered off, or isolated from all clients.")
     private boolean fenced;
 
     @Option(
             names = "--confirm",
             paramLabel = "SITE",
             description =
-                    "With --force: this site's name, where nobody sits at a terminal to type it.")
+                    "With --force: confirm with this site's name instead of typing it at a prompt.")
     private @Nullable String confirm;
 
     @Mixin private final Author author = new Author();
@@ -75,7 +80,7 @@ final class TakeCommand extends ClusterCommand {
             throw new WrongUsage("--force needs --reason TEXT");
         }
         if (!force && (reason != null || fenced || confirm != null)) {
-            throw new WrongUsage("--reason, --fenced and --confirm go with --force only");
+            throw new WrongUsage("--reason, --fenced and --confirm require --force");
         }
     }
 
@@ -129,14 +134,14 @@ final class TakeCommand extends ClusterCommand {
                     .println(
                             order.state() == SiteTake.State.DONE
                                     ? done(order)
-                                    : "nothing that is known stands against site "
+                                    : "no known blockers prevent site "
                                             + here
-                                            + " taking the writes");
+                                            + " from becoming active");
         } else {
             String what =
                     order.state() == SiteTake.State.GIVEN_UP
-                            ? "has not taken the writes"
-                            : "cannot take the writes, and nothing was touched";
+                            ? "did not become active"
+                            : "cannot become active, and nothing was changed";
             top().err()
                     .println(
                             "pgbaton: site %s %s: %s"
@@ -153,7 +158,7 @@ final class TakeCommand extends ClusterCommand {
         return order.answer()
                 + order.checks().stream()
                         .filter(check -> check.name().equals(SiteTake.LOST))
-                        .map(check -> "\nlost: " + check.detail())
+                        .map(check -> "\ndata loss: " + check.detail())
                         .collect(Collectors.joining());
     }
 

@@ -21,7 +21,7 @@ final class ReturnLines {
             lines.add(
                     "%s  %s, %s %s%s"
                             .formatted(
-                                    rejoin.told() ? "rejoined" : "returning",
+                                    rejoin.told() ? "rejoined" : "rejoining",
                                     rejoin.node(),
                                     rejoin.how().label(),
                                     Times.since(rejoin.at(), status.at()),
@@ -31,7 +31,7 @@ final class ReturnLines {
                 .forEach(
                         (node, epoch) ->
                                 lines.add(
-                                        "reclone   %s: its log left the line in epoch %s, or may have"
+                                        "reclone   %s: has or may have diverged from the primary's timeline in epoch %s"
                                                 .formatted(node, epoch)));
         return lines;
     }

@@ -19,16 +19,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         header =
-                "Shows a cluster: nodes, pools, rule in force, who decides, what is held or refused.",
+                "Show a cluster's nodes, pools, quorum rule, active coordinator, holds and refusals.",
         description = {
             "",
-            "What is decided is read from etcd; how the nodes are, from the health-monitors that are"
-                    + " registered there. \"down (3/3 vantages)\" tells how many of the named vantages"
-                    + " see it so. EPOCH of a node is that of its promise, of a pool that of the"
-                    + " primary it was brought to.",
+            "The recorded state comes from etcd, and the nodes' health from the health-monitors registered"
+                    + " there. \"down (3/3 vantages)\" means that 3 of the 3 configured monitoring locations report this"
+                    + " state. For a node, EPOCH is the latest epoch that it has accepted (its promise). For a pool, it is"
+                    + " the epoch of the primary that the pool was last routed to.",
             "",
-            "When etcd has no quorum this is said, the monitors of --monitors are asked alone, and the"
-                    + " exit status is 1."
+            "If etcd has no quorum, the command reports that, queries only the health-monitors in --monitors, and exits with status 1."
         })
 public final class StatusCommand implements Callable<Integer> {
 
@@ -40,9 +39,8 @@ public final class StatusCommand implements Callable<Integer> {
             names = "--wait",
             paramLabel = "TIME",
             description =
-                    "Wait until the cluster is well: all its parts are seen at work, no alert stands, nothing"
-                            + " is held or under way. If it is not after this time, say why, with exit"
-                            + " status 1; 0s: look once.")
+                    "Wait up to this long until the cluster is healthy: all components are working, no alert is firing, and there is no"
+                            + " hold or operation in progress. Otherwise print the reasons and exit with status 1. 0s checks once.")
     private @Nullable Duration wait;
 
     public StatusCommand(Pgbaton top) {
@@ -96,7 +94,7 @@ public final class StatusCommand implements Callable<Integer> {
             return 0;
         }
         top.out().flush();
-        top.err().println("pgbaton: cluster " + status.cluster() + " is not well:");
+        top.err().println("pgbaton: cluster " + status.cluster() + " is not healthy:");
         shortcomings.forEach(line -> top.err().println("  " + line));
         return 1;
     }
@@ -120,9 +118,9 @@ public final class StatusCommand implements Callable<Integer> {
             top.err().println("pgbaton: " + StatusText.NO_QUORUM);
             top.err()
                     .println(
-                            "asked: "
+                            "tried: "
                                     + String.join(",", top.etcd())
-                                    + "; start its members, or correct --etcd");
+                                    + "; start the etcd members, or correct --etcd");
         }
         if (top.monitors().isEmpty()) {
             top.err()
@@ -133,7 +131,7 @@ public final class StatusCommand implements Callable<Integer> {
             reader.notes().forEach(top.err()::println);
             top.err()
                     .println(
-                            "no monitor tells of a cluster; name those that run: --monitors host:port");
+                            "no health-monitor reported a cluster; list running ones in --monitors host:port");
         }
         return 1;
     }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class StatusText {
 
     static final String NO_QUORUM =
-            "etcd has no quorum: nothing is decided, nothing is demoted; a primary that lives goes on"
-                    + " serving, one that dies is not replaced";
+            "etcd has no quorum: pgbaton cannot fail over and demotes no primary; a running primary keeps"
+                    + " serving clients, but a failed one is not replaced";
 
     private StatusText() {}
 
@@ -73,7 +73,7 @@ final class StatusText {
         List<String> lines = new ArrayList<>();
         Topology topology = status.topology();
         if (!status.quorum()) {
-            lines.add("cluster " + status.cluster() + ", as the monitors see it");
+            lines.add("cluster " + status.cluster() + ", as observed by the health-monitors");
             status.demoted().ifPresent(lines::add);
             return lines;
         }
@@ -109,7 +109,7 @@ final class StatusText {
         StandingVerdict verdict = status.verdict();
         if (verdict != null) {
             lines.add(
-                    "VERDICT   %s about %s since %s: %s (docs/refusals.md#%s)"
+                    "VERDICT   %s for %s since %s: %s (docs/refusals.md#%s)"
                             .formatted(
                                     verdict.verdict(),
                                     verdict.primary(),
@@ -133,7 +133,7 @@ final class StatusText {
         Restoration restoration = status.restoration();
         if (restoration != null) {
             lines.add(
-                    "RESTORE   ordered by %s %s; take it back: pgbaton restore --cancel"
+                    "RESTORE   requested by %s at %s; to cancel: pgbaton restore --cancel"
                             .formatted(
                                     restoration.author(),
                                     Times.since(restoration.asked(), status.at())));
@@ -144,17 +144,17 @@ final class StatusText {
         }
         SwitchoverRequest asked = status.switchover();
         if (asked != null) {
-            lines.add("ASKED     " + asked(asked, status));
+            lines.add("REQUESTED " + asked(asked, status));
         }
         FailoverRequest ordered = status.failover();
         if (ordered != null) {
             lines.add(
-                    "ORDERED   failover"
+                    "REQUESTED failover"
                             + (ordered.to() == null ? "" : " to " + ordered.to())
                             + " "
                             + ordered.told()
                             + (ordered.waiting()
-                                    ? ", not begun"
+                                    ? ", not started"
                                     : ", running as epoch " + ordered.epoch()));
         }
         RestartRequest restart = status.restart();
@@ -189,13 +189,13 @@ final class StatusText {
         String voters = String.join(", ", rule.voters());
         return rule.synchronous()
                 ? "ANY " + rule.n() + " of " + voters
-                : "n = 0: commits wait for none of " + voters + " and may be lost";
+                : "asynchronous (n = 0): commits do not wait for " + voters + " and may be lost";
     }
 
     private static String decider(ClusterStatus status) {
         Member decider = status.decider();
         return decider == null
-                ? "none: nothing is decided until a failover-coordinator runs"
+                ? "none: no failover is possible until a failover-coordinator is running"
                 : decider.id()
                         + " at "
                         + decider.address()
@@ -226,7 +226,7 @@ final class StatusText {
                                 : " at " + Times.until(asked.notBefore(), status.at()),
                         asked.state() == SwitchoverRequest.State.RUNNING
                                 ? "running as epoch " + asked.epoch()
-                                : "not begun; take it back: pgbaton switchover --cancel");
+                                : "not started; to cancel: pgbaton switchover --cancel");
     }
 
     private static String turn(RestartRequest restart) {
@@ -236,8 +236,8 @@ final class StatusText {
                                         stop.node()
                                                 + " "
                                                 + stop.step().name().toLowerCase(Locale.ROOT))
-                        .orElse("not begun")
-                + "; stop it: pgbaton restart --cancel";
+                        .orElse("not started")
+                + "; to cancel: pgbaton restart --cancel";
     }
 
     private static String hold(Hold hold, ClusterStatus status) {
@@ -247,9 +247,9 @@ final class StatusText {
                         : "until " + Times.until(hold.until(), status.at());
         return switch (hold.kind()) {
             case FLEET_BUDGET ->
-                    "by the fleet's budget: "
+                    "by the fleet-wide failover budget: "
                             + hold.reason()
-                            + "; it may be our network: pgbaton release, or failover --force";
+                            + "; the cause may be pgbaton's own network; run pgbaton release, or pgbaton failover --force";
             case OPERATOR ->
                     "by "
                             + hold.author()
@@ -257,13 +257,13 @@ final class StatusText {
                             + until
                             + ": "
                             + hold.reason()
-                            + "; end it: pgbaton release";
+                            + "; to end the hold: pgbaton release";
             case AFTER_FAILOVER ->
                     "after a failover, "
                             + until
                             + ": "
                             + hold.reason()
-                            + "; acknowledge it: pgbaton release";
+                            + "; to acknowledge: pgbaton release";
         };
     }
 

@@ -25,7 +25,7 @@ final class DrainOptions {
     @Option(
             names = "--terminate",
             description =
-                    "Terminate the sessions whose transactions outlast the wait, instead of giving up."
+                    "Terminate the sessions whose transactions outlast the wait, instead of aborting the switchover."
                             + " Their clients get an error.")
     private boolean terminate;
 

@@ -22,15 +22,15 @@ final class MeasureOptions {
     @Option(
             names = "--measure",
             description =
-                    "Write to a table of its own meanwhile, and tell what clients see: the gap,"
-                            + " failed statements, lost writes.")
+                    "Write to a dedicated test table during the switchover, and report what clients experience:"
+                            + " the longest gap between commits, failed statements and lost writes.")
     private boolean measure;
 
     @Option(
             names = "--through",
             paramLabel = "CONNECTION",
             description =
-                    "With --measure: where clients connect, as psql takes it, for example \"host=pool"
+                    "With --measure: connect the test clients with this psql connection string, for example \"host=pool"
                             + " port=6432 dbname=app user=app\" (environment: "
                             + VARIABLE
                             + "). The password may be in PGPASSWORD or ~/.pgpass.")
@@ -40,14 +40,14 @@ final class MeasureOptions {
             names = "--max-gap",
             paramLabel = "TIME",
             description =
-                    "With --measure: how long a client may wait between two commits, for example 2s"
+                    "With --measure: fail if a client waits longer than this between two commits, for example 2s"
                             + " (default: no limit).")
     private @Nullable Duration maxGap;
 
     @Option(
             names = "--max-failed",
             paramLabel = "N",
-            description = "With --measure: how many statements may fail (default: 0).")
+            description = "With --measure: allow at most N failed statements (default: 0).")
     private @Nullable Integer maxFailed;
 
     /**
@@ -57,8 +57,7 @@ final class MeasureOptions {
      */
     boolean wanted() {
         if (!measure && (through != null || maxGap != null || maxFailed != null)) {
-            throw new WrongUsage(
-                    "--through, --max-gap and --max-failed go with --measure only; add it");
+            throw new WrongUsage("--through, --max-gap and --max-failed require --measure");
         }
         return measure;
     }
@@ -68,10 +67,10 @@ final class MeasureOptions {
      */
     Limits limits() {
         if (maxGap != null && maxGap.toMillis() < 1) {
-            throw new WrongUsage("--max-gap takes 1ms or more; without it there is no limit");
+            throw new WrongUsage("--max-gap must be at least 1ms; omit it for no limit");
         }
         if (maxFailed != null && maxFailed < 0) {
-            throw new WrongUsage("--max-failed takes 0 or more");
+            throw new WrongUsage("--max-failed must be 0 or more");
         }
         return new Limits(
                 maxGap == null ? null : maxGap.toMillis(), maxFailed == null ? 0 : maxFailed);
@@ -84,7 +83,7 @@ final class MeasureOptions {
         String text = through == null ? environment.getOrDefault(VARIABLE, "") : through;
         if (text.isBlank()) {
             throw new WrongUsage(
-                    "--measure needs to know where clients connect: --through \"host=POOL port=6432"
+                    "--measure requires the clients' connection string: --through \"host=POOL port=6432"
                             + " dbname=app user=app\", or "
                             + VARIABLE);
         }

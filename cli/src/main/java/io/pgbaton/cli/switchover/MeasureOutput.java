@@ -60,12 +60,14 @@ final class MeasureOutput implements Measurement.Listener {
         }
         Long maxGap = measured.limits().maxGapMillis();
         List<String> lines = new ArrayList<>();
-        lines.add("what %s writers saw through %s:".formatted(seen.writers(), measured.through()));
         lines.add(
-                "  gap      %s ms (%s); before the order usually %s ms, at most %s ms"
+                "results for %s test clients connected through %s:"
+                        .formatted(seen.writers(), measured.through()));
+        lines.add(
+                "  gap      %s ms (%s); before the switchover: median %s ms, maximum %s ms"
                         .formatted(
                                 seen.gapMillis() == null
-                                        ? "not ended after " + seen.gapAtLeastMillis()
+                                        ? "still open after " + seen.gapAtLeastMillis()
                                         : seen.gapMillis(),
                                 maxGap == null ? "no limit" : "limit " + maxGap + " ms",
                                 seen.usualGapMillis(),
@@ -75,12 +77,13 @@ final class MeasureOutput implements Measurement.Listener {
         errors(seen, false, lines);
         if (seen.failed() > 0) {
             lines.add(
-                    "  unknown  %s of the failed had no answer to their commit; %s"
+                    "  unknown  %s of the failed statements got no response to their commit; %s"
                             .formatted(
                                     seen.unknown(),
                                     seen.failedButCommitted() == null
-                                            ? "not read back"
-                                            : seen.failedButCommitted() + " turned out committed"));
+                                            ? "their outcome could not be verified"
+                                            : seen.failedButCommitted()
+                                                    + " of the failed statements were committed"));
         }
         if (seen.failedLogins() > 0) {
             lines.add("  logins   %s failed".formatted(seen.failedLogins()));

@@ -25,16 +25,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "switchover",
         header =
-                "Moves the write role to another node while all is well; clients wait, none fails.",
+                "Move the primary role of a healthy cluster to another node; clients wait but do not fail.",
         description = {
             "",
-            "The decider looks at what stands against it (the pre-flight report), pauses the pools, fences"
-                    + " the primary, lets the candidate catch up and promotes it. What takes too long"
-                    + " before the candidate is chosen is rolled back, and the reason told.",
+            "The failover-coordinator runs pre-flight checks, pauses the pools, fences the primary, waits"
+                    + " for the candidate to catch up, and promotes it. If a step times out before the candidate is"
+                    + " chosen, the switchover is rolled back and the reason is reported.",
             "",
-            "Exit status: 0 the node is primary (with --dry-run: it could be), 1 it is not. With"
-                    + " --measure 0 also means that all was measured, all limits were kept, and no"
-                    + " write is lost."
+            "Exit status: 0 the candidate is the new primary (with --dry-run: the switchover is possible), 1 otherwise. With"
+                    + " --measure, 0 also means that the measurement is complete, no limit was exceeded, and no write was lost."
         })
 public final class SwitchoverCommand extends ClusterCommand {
 
@@ -44,14 +43,14 @@ public final class SwitchoverCommand extends ClusterCommand {
             names = "--at",
             paramLabel = "TIME",
             description =
-                    "Begin then, for example 2026-11-22T02:00:00Z; what stands against it is looked at"
-                            + " now and again then. This command does not wait for it.")
+                    "Schedule the switchover for this time, for example 2026-11-22T02:00:00Z, and return without"
+                            + " waiting for it. The pre-flight checks run now and again at that time.")
     private @Nullable Instant at;
 
-    @Option(names = "--dry-run", description = "Only show what stands for and against it.")
+    @Option(names = "--dry-run", description = "Run the pre-flight checks and change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--cancel", description = "Take back what was asked for and has not begun.")
+    @Option(names = "--cancel", description = "Cancel a requested switchover that has not started.")
     private boolean cancel;
 
     @Mixin private final DrainOptions draining = new DrainOptions();
@@ -72,20 +71,20 @@ public final class SwitchoverCommand extends ClusterCommand {
     @Override
     protected void check() {
         if (cancel && (dryRun || at != null || target.node() != null)) {
-            throw new WrongUsage(
-                    "--cancel takes back what was asked for; leave --to, --at and --dry-run out");
+            throw new WrongUsage("--cancel cannot be combined with --to, --at or --dry-run");
         }
         if (draining.drain() != null && cancel) {
             throw new WrongUsage("--cancel cannot be combined with --drain-timeout or --terminate");
         }
         if (at != null && at.isBefore(now())) {
             throw new WrongUsage(
-                    "--at %s is over; without --at it begins at once".formatted(Times.seconds(at)));
+                    "--at %s is in the past; omit --at to start immediately"
+                            .formatted(Times.seconds(at)));
         }
         if (measure.wanted()) {
             if (cancel || dryRun || at != null) {
                 throw new WrongUsage(
-                        "--measure moves the role now; leave --at, --dry-run and --cancel out");
+                        "--measure switches over immediately and cannot be combined with --at, --dry-run or --cancel");
             }
             limits = measure.limits();
             door = measure.door(top().external().environment());
@@ -166,7 +165,7 @@ public final class SwitchoverCommand extends ClusterCommand {
             String begins = Times.until(at == null ? now : at, now);
             top().out()
                     .println(
-                            "cluster %s: switchover asked for, to begin %s; take it back: %s"
+                            "cluster %s: switchover scheduled for %s; to cancel: %s"
                                     .formatted(cluster, begins, "pgbaton switchover --cancel"));
         }
         return 0;
@@ -177,7 +176,7 @@ public final class SwitchoverCommand extends ClusterCommand {
         if (top().json()) {
             top().printJson(cancelled);
         } else {
-            top().out().println("cluster " + cluster + ": the switchover is taken back");
+            top().out().println("cluster " + cluster + ": the switchover was canceled");
         }
         return 0;
     }

@@ -73,20 +73,22 @@ final class SwitchoverOutput {
                     (good ? top.out() : top.err())
                             .println(
                                     good
-                                            ? "cluster %s: nothing%s stands against it"
+                                            ? "cluster %s: no%s blockers for a switchover"
                                                     .formatted(
                                                             cluster,
                                                             report != null && report.hasUnknown()
-                                                                    ? " that is known"
+                                                                    ? " known"
                                                                     : "")
                                             : "pgbaton: a switchover of "
                                                     + cluster
                                                     + " would be refused");
-            case REFUSED -> tell("is refused, nothing was touched", request);
-            case ROLLED_BACK -> tell("was given up, the old primary takes the writes", request);
-            case OVERTAKEN -> tell("was overtaken by a failover", request);
-            case CANCELLED -> tell("was taken back", request);
-            case ASKED, RUNNING -> throw new IllegalStateException("not over: " + request);
+            case REFUSED -> tell("was refused, and nothing was changed", request);
+            case ROLLED_BACK ->
+                    tell("was rolled back, and the old primary accepts writes", request);
+            case OVERTAKEN -> tell("was superseded by a failover", request);
+            case CANCELLED -> tell("was canceled", request);
+            case ASKED, RUNNING ->
+                    throw new IllegalStateException("request has not ended: " + request);
         }
         return good ? 0 : 1;
     }

@@ -12,13 +12,13 @@ import picocli.CommandLine.Option;
 /** {@code pgbaton major-upgrade file}. */
 @Command(
         name = "file",
-        header = "Prints the cluster file that is in force, with the nodes that serve.",
+        header = "Print the current cluster file, which lists the nodes of the active version.",
         description = {
             "",
-            "The sides of an upgrade have nodes of their own, so the file changes with them.",
+            "Each version has its own nodes, so the cluster file changes with a switchover or switchback.",
             "",
-            "With --to it prints the file that the new servers would get. Where they are to stand on other"
-                    + " hosts, change that and give it to pgbaton major-upgrade start -f."
+            "With --to, the command prints the file that the new servers would get. To run them on other"
+                    + " hosts, edit that file and pass it to pgbaton major-upgrade start -f."
         })
 final class FileCommand extends ClusterCommand {
 
@@ -26,7 +26,8 @@ final class FileCommand extends ClusterCommand {
             names = "--to",
             paramLabel = "VERSION",
             converter = MajorVersion.class,
-            description = "The file of the servers of this major version, before they are made.")
+            description =
+                    "Print the file for the new servers of this major version, before they are created.")
     private @Nullable Integer to;
 
     FileCommand(Pgbaton top) {
@@ -47,7 +48,8 @@ final class FileCommand extends ClusterCommand {
     private static String inForce(Store store, String cluster) {
         return DeclaredFile.of(store, cluster)
                 .inForce()
-                .orElseThrow(() -> new Trouble("cluster " + cluster + " has no file"))
+                .orElseThrow(
+                        () -> new Trouble("cluster " + cluster + " has no cluster file in etcd"))
                 .yaml();
     }
 }

@@ -15,8 +15,8 @@ import picocli.CommandLine.Command;
 /** {@code pgbaton major-upgrade grants}. */
 @Command(
         name = "grants",
-        header = "Prints what a superuser has to run for it, for psql.",
-        description = {"", "On the primary's host: pgbaton major-upgrade grants | psql"})
+        header = "Print the psql script that a superuser must run before the upgrade.",
+        description = {"", "On the primary's host, run: pgbaton major-upgrade grants | psql"})
 final class GrantsCommand extends ClusterCommand {
 
     GrantsCommand(Pgbaton top) {
@@ -28,7 +28,12 @@ final class GrantsCommand extends ClusterCommand {
         ClusterSpec spec =
                 DeclaredFile.of(store, cluster)
                         .read()
-                        .orElseThrow(() -> new Trouble("cluster " + cluster + " has no file"));
+                        .orElseThrow(
+                                () ->
+                                        new Trouble(
+                                                "cluster "
+                                                        + cluster
+                                                        + " has no cluster file in etcd"));
         String primary =
                 store.get(Key.topology(cluster))
                         .map(Versioned::value)

@@ -9,9 +9,10 @@ import picocli.CommandLine.Spec;
 /** {@code pgbaton major-upgrade}. */
 @Command(
         name = "major-upgrade",
-        header = "Moves the cluster to another major version of PostgreSQL, and back.",
+        header =
+                "Upgrade the cluster to a new major version of PostgreSQL, with the option to switch back.",
         synopsisSubcommandLabel = "COMMAND",
-        description = {"", "The plan of the evening: docs/major-upgrade.md."})
+        description = {"", "See docs/major-upgrade.md for the procedure."})
 public final class MajorUpgradeCommand implements Runnable {
 
     @Spec private CommandSpec spec;

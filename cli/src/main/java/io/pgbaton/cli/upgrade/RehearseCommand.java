@@ -21,16 +21,16 @@ import picocli.CommandLine.Option;
 /** {@code pgbaton major-upgrade rehearse}. */
 @Command(
         name = "rehearse",
-        header = "Tries it with the cluster's schema, without data.",
+        header = "Test the upgrade on a copy of the cluster's schema, without data.",
         description = {
             "",
-            "Run it on a database host that has both versions installed, as PostgreSQL's system user. The"
-                    + " schema goes through pg_upgrade, and is published by both versions, in servers that"
-                    + " nobody else reaches. The cluster is only read.",
+            "Run this command as PostgreSQL's system user, on a database host that has both versions"
+                    + " installed. It runs pg_upgrade on the schema, and publishes the schema for logical replication on"
+                    + " both versions, in isolated temporary servers. The cluster is only read.",
             "",
-            "It reaches the server as psql does: by PGHOST, PGPORT and PGUSER, if they are set.",
+            "The command connects to the server as psql does, using PGHOST, PGPORT and PGUSER if they are set.",
             "",
-            "Exit status: 0 the schema can be upgraded, 1 not."
+            "Exit status: 0 the schema can be upgraded, 1 otherwise."
         })
 final class RehearseCommand extends ClusterCommand {
 
@@ -39,13 +39,14 @@ final class RehearseCommand extends ClusterCommand {
             required = true,
             paramLabel = "VERSION",
             converter = MajorVersion.class,
-            description = "The major version that the cluster is to have.")
+            description = "Test the upgrade to this major version.")
     private int to;
 
     @Option(
             names = "--folder",
             paramLabel = "FOLDER",
-            description = "Where there is room for an empty copy (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Create the temporary schema-only copy in this directory (default: ${DEFAULT-VALUE}).")
     private Path folder = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
 
     @Mixin private final Author author = new Author();
@@ -80,8 +81,9 @@ final class RehearseCommand extends ClusterCommand {
             top().out()
                     .println(
                             found.isEmpty()
-                                    ? "PostgreSQL %d takes the schema of %s".formatted(to, cluster)
-                                    : "mend that, and rehearse it again");
+                                    ? "PostgreSQL %d accepts the schema of %s"
+                                            .formatted(to, cluster)
+                                    : "fix these problems, then run the rehearsal again");
         }
         return found.isEmpty() ? 0 : 1;
     }

@@ -22,7 +22,7 @@ import io.pgbaton.operations.upgrade.UpgradeSurvey;
  */
 record ServingSide(ClusterSpec spec, String yaml, String primary, UpgradeSurvey survey) {
 
-    private static final String INSTEAD = "pg_upgrade, as Patroni's manual has it";
+    private static final String INSTEAD = "pg_upgrade, as described in Patroni's manual";
 
     /**
      * Reads the cluster from etcd and runs the pre-flight checks on its primary.
@@ -34,7 +34,12 @@ record ServingSide(ClusterSpec spec, String yaml, String primary, UpgradeSurvey 
         DeclaredFile declared = DeclaredFile.of(store, cluster);
         ClusterSpec spec =
                 declared.read()
-                        .orElseThrow(() -> new Trouble("cluster " + cluster + " has no file"));
+                        .orElseThrow(
+                                () ->
+                                        new Trouble(
+                                                "cluster "
+                                                        + cluster
+                                                        + " has no cluster file in etcd"));
         RunByPatroni.refuse(spec, INSTEAD);
         SiteOrders.refuseAtTwo(spec, "a major upgrade");
         String primary =
@@ -50,7 +55,7 @@ record ServingSide(ClusterSpec spec, String yaml, String primary, UpgradeSurvey 
         UpgradeSurvey survey = NodeQuestions.upgrade(spec, primary);
         if (to <= survey.major()) {
             throw new Trouble(
-                    "cluster %s runs PostgreSQL %s; --to names a later major version"
+                    "cluster %s runs PostgreSQL %s; --to must be a later major version"
                             .formatted(cluster, survey.version()));
         }
         return new ServingSide(spec, declared.inForce().orElseThrow().yaml(), primary, survey);

@@ -26,16 +26,16 @@ import picocli.CommandLine.Option;
 /** {@code pgbaton major-upgrade start}. */
 @Command(
         name = "start",
-        header = "Makes a cluster of the next major version beside the present one.",
+        header = "Create servers of the new major version alongside the current ones.",
         description = {
             "",
-            "First every database of the primary is asked for what cannot be carried over while clients"
-                    + " write. Then the new servers are made, and follow the old ones."
-                    + " Clients notice nothing of it, and pgbaton major-upgrade cancel takes it back.",
+            "The command first checks every database on the primary for anything that cannot be migrated while"
+                    + " clients write. It then creates the new servers, which replicate from the old ones. Clients are"
+                    + " not affected, and pgbaton major-upgrade cancel undoes this step.",
             "",
-            "It goes on when this command is ended; pgbaton major-upgrade status shows how far it is.",
+            "The work continues if you interrupt the command; pgbaton major-upgrade status shows its progress.",
             "",
-            "Exit status: 0 the new side follows (with --dry-run: nothing stands against it), 1 not."
+            "Exit status: 0 the new servers are replicating (with --dry-run: there are no blockers), 1 otherwise."
         })
 final class StartCommand extends ClusterCommand {
 
@@ -46,18 +46,18 @@ final class StartCommand extends ClusterCommand {
             required = true,
             paramLabel = "VERSION",
             converter = MajorVersion.class,
-            description = "The major version that the cluster is to have.")
+            description = "Upgrade to this major version.")
     private int to;
 
-    @Option(names = "--dry-run", description = "Only show what stands against it.")
+    @Option(names = "--dry-run", description = "Run the pre-flight checks and change nothing.")
     private boolean dryRun;
 
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
             description =
-                    "The cluster file as it is to be with the new servers (default: what pgbaton"
-                            + " major-upgrade file --to prints, which has them on the same hosts).")
+                    "Use this cluster file for the new servers (default: the output of pgbaton"
+                            + " major-upgrade file --to, which places them on the same hosts).")
     private @Nullable Path file;
 
     @Mixin private final Author author = new Author();
@@ -87,7 +87,7 @@ final class StartCommand extends ClusterCommand {
         String next =
                 file == null
                         ? serving.next(to)
-                        : FileText.of(file, "name the new side's cluster file with -f");
+                        : FileText.of(file, "specify the new servers' cluster file with -f");
         UpgradeOrders upgrades = new UpgradeOrders(store, cluster, top().external().clock());
         MajorUpgrade order =
                 upgrades.start(
@@ -95,7 +95,7 @@ final class StartCommand extends ClusterCommand {
                         serving.spec(),
                         serving.primary(),
                         next,
-                        ClusterSpecReader.read(next, "the new side's cluster file"),
+                        ClusterSpecReader.read(next, "the new servers' cluster file"),
                         survey.major(),
                         to);
         UpgradeOutput output = new UpgradeOutput(top(), cluster, upgrades);
@@ -119,26 +119,27 @@ final class StartCommand extends ClusterCommand {
     private String told(@Nullable UpgradeRehearsal rehearsal) {
         String how = "pgbaton major-upgrade rehearse --to " + to;
         if (rehearsal == null || rehearsal.to() != to) {
-            return "not rehearsed yet; on a database host, as PostgreSQL's system user: " + how;
+            return "not rehearsed yet; on a database host, as PostgreSQL's system user, run: "
+                    + how;
         }
         return "rehearsed %s by %s: %s"
                 .formatted(
                         Times.since(rehearsal.at(), now()),
                         rehearsal.author(),
                         rehearsal.found().isEmpty()
-                                ? "PostgreSQL %d took the schema".formatted(to)
+                                ? "PostgreSQL %d accepted the schema".formatted(to)
                                 : String.join("; ", rehearsal.found()));
     }
 
     private void print(String cluster, UpgradeSurvey survey) {
         top().out().printf("cluster %s: from PostgreSQL %s to %d%n", cluster, survey.version(), to);
-        print("against it:", survey.findings().stream().filter(UpgradeFinding::refuses).toList());
-        print("to know:", survey.findings().stream().filter(f -> !f.refuses()).toList());
+        print("blockers:", survey.findings().stream().filter(UpgradeFinding::refuses).toList());
+        print("notes:", survey.findings().stream().filter(f -> !f.refuses()).toList());
         top().out()
                 .println(
                         survey.free()
-                                ? "nothing stands against it"
-                                : "it cannot begin yet; mend what stands against it, and look again");
+                                ? "no blockers were found"
+                                : "the upgrade cannot start yet; fix the blockers, then run the checks again");
     }
 
     private void print(String head, List<UpgradeFinding> findings) {
@@ -158,7 +159,7 @@ final class StartCommand extends ClusterCommand {
                         finding.what(),
                         String.join(
                                 ", ", finding.names().subList(0, Math.min(SHOWN, SHOWN + more))),
-                        more > 0 ? " and " + more + " more (--json has all)" : "",
+                        more > 0 ? " and " + more + " more (--json lists all)" : "",
                         finding.advice());
     }
 }

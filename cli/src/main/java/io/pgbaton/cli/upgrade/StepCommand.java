@@ -40,8 +40,8 @@ abstract class StepCommand extends ClusterCommand {
                 names = "--agree",
                 paramLabel = "NAME",
                 description =
-                        "Go on although this differs between the versions, as status names it. Can be given"
-                                + " more than once; history shows it.")
+                        "Accept this difference between the two versions, named as in pgbaton major-upgrade"
+                                + " status. Can be repeated; pgbaton history lists the accepted differences.")
         private List<String> agreed = new ArrayList<>();
 
         Exchange(Pgbaton top, boolean back) {
@@ -61,9 +61,7 @@ abstract class StepCommand extends ClusterCommand {
     }
 
     /** {@code pgbaton major-upgrade switchover}. */
-    @Command(
-            name = "switchover",
-            header = "Has the new version take the writes; clients wait for a moment.")
+    @Command(name = "switchover", header = "Switch clients to the new version; they wait briefly.")
     static final class Switchover extends Exchange {
 
         Switchover(Pgbaton top) {
@@ -74,7 +72,7 @@ abstract class StepCommand extends ClusterCommand {
     /** {@code pgbaton major-upgrade switchback}. */
     @Command(
             name = "switchback",
-            header = "Has the old version take the writes again; clients wait for a moment.")
+            header = "Switch clients back to the old version; they wait briefly.")
     static final class Switchback extends Exchange {
 
         Switchback(Pgbaton top) {
@@ -83,7 +81,10 @@ abstract class StepCommand extends ClusterCommand {
     }
 
     /** {@code pgbaton major-upgrade cancel}. */
-    @Command(name = "cancel", header = "Removes the new version, which does not serve yet.")
+    @Command(
+            name = "cancel",
+            header =
+                    "Cancel the upgrade and remove the new version's servers, which must not be active.")
     static final class Cancel extends StepCommand {
 
         Cancel(Pgbaton top) {
@@ -102,7 +103,10 @@ abstract class StepCommand extends ClusterCommand {
     }
 
     /** {@code pgbaton major-upgrade finish}. */
-    @Command(name = "finish", header = "Removes the old version; there is no way back then.")
+    @Command(
+            name = "finish",
+            header =
+                    "Finish the upgrade and delete the old version's data. You cannot switch back afterwards.")
     static final class Finish extends StepCommand {
 
         @Mixin private final TypedConfirmation confirmation = new TypedConfirmation();
@@ -125,7 +129,7 @@ abstract class StepCommand extends ClusterCommand {
             if (!top().json()) {
                 top().out()
                         .println(
-                                "the data of PostgreSQL %d are deleted: %s%nthere is no way back then"
+                                "the PostgreSQL %d data will be deleted on: %s%nyou cannot switch back afterwards"
                                         .formatted(order.get().other(), nodes(order.get())));
                 top().out().flush();
             }

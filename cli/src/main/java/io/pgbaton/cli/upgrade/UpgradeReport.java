@@ -96,23 +96,25 @@ record UpgradeReport(
         return switch (order.state()) {
             case BUILDING ->
                     told == null
-                            ? new NodeLine(node, "has not begun", null)
+                            ? new NodeLine(node, "has not started", null)
                             : new NodeLine(node, told.doing(), told.percent());
             case REMOVING, OVER ->
                     new NodeLine(
                             node,
                             told != null && told.step() != UpgradedNode.Step.READY
                                     ? told.doing()
-                                    : "has its data still",
+                                    : "still has its data",
                             null);
-            case LOST -> new NodeLine(node, "is of no use any more", null);
+            case LOST -> new NodeLine(node, "is no longer usable", null);
             case FOLLOWING, ASKED, EXCHANGED ->
                     new NodeLine(node, follows(node, order, look), null);
         };
     }
 
     private static String follows(String node, MajorUpgrade order, SideLook look) {
-        return (look.following().contains(node) ? "follows " : "is not seen to follow ")
+        return (look.following().contains(node)
+                        ? "replicates from "
+                        : "is not confirmed to replicate from ")
                 + (node.equals(order.first()) ? order.publisher() : order.first());
     }
 }

@@ -17,10 +17,11 @@ import picocli.CommandLine.Command;
 /** {@code pgbaton major-upgrade status}. */
 @Command(
         name = "status",
-        header = "Shows how far it is, how far behind, and whether the sides can change places.",
+        header =
+                "Show the upgrade's progress, the replication lag, and whether a switch is possible.",
         description = {
             "",
-            "How far it is stands in etcd. The servers of both sides are asked for the rest, as the"
+            "The progress is read from etcd. The rest is queried from the servers of both versions, as the"
                     + " control role."
         })
 final class UpgradeStatusCommand extends ClusterCommand {
@@ -37,7 +38,7 @@ final class UpgradeStatusCommand extends ClusterCommand {
             if (top().json()) {
                 top().printJson(Map.of("cluster", cluster));
             } else {
-                top().out().println("cluster " + cluster + ": no major upgrade was begun");
+                top().out().println("cluster " + cluster + ": no major upgrade has been started");
             }
             return 0;
         }
@@ -66,7 +67,7 @@ final class UpgradeStatusCommand extends ClusterCommand {
         top().out().println("cluster " + report.cluster() + ": " + report.text());
         Long behind = report.behind();
         if (behind != null) {
-            top().out().println("behind      " + size(behind));
+            top().out().println("lag         " + size(behind));
         }
         SideLook.Compared compared = report.compared();
         if (compared != null) {

@@ -66,9 +66,9 @@ class ApplyCommandTest {
         assertThat(console.err())
                 .isEqualTo(
                         """
-                        pgbaton: the adoption of orders is refused (ADOPTION), nothing was changed on its nodes: no node takes writes
+                        pgbaton: the adoption of orders was refused (ADOPTION), and nothing was changed on its nodes: no node takes writes
                           pg1: is a standby
-                          It is tried again by itself; to follow: pgbaton status -c orders
+                          The adoption is retried automatically; to check it, run: pgbaton status -c orders
                         """);
     }
 
@@ -82,7 +82,7 @@ class ApplyCommandTest {
         assertThat(console.err())
                 .isEqualTo(
                         "pgbaton: cluster orders is stored, but was neither adopted nor refused within 2"
-                                + " s; no failover-coordinator decides for it: start one\n");
+                                + " s; no failover-coordinator manages this cluster; start one\n");
     }
 
     @Test
@@ -381,7 +381,7 @@ class ApplyCommandTest {
                 .isEqualTo(
                         "pgbaton: "
                                 + folder.resolve("none.yaml")
-                                + " does not exist; name the cluster file with -f\n");
+                                + " does not exist; specify the cluster file with -f\n");
     }
 
     private void known() {

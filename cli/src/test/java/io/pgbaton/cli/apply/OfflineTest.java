@@ -44,9 +44,12 @@ class OfflineTest {
         // Then
         assertThat(exit).isZero();
         assertThat(console.out())
-                .startsWith("cluster orders reads; nothing was asked or stored\n")
-                .contains("  not checked: whether it fits what is in force")
-                .contains("receiver on-call reads; ", "  not checked: whether alerts arrive");
+                .startsWith(
+                        "cluster orders reads; the document is valid, and nothing was contacted or stored\n")
+                .contains("  not checked: conflicts with the current configuration")
+                .contains(
+                        "receiver on-call reads; ",
+                        "  not checked: whether alerts can be delivered");
         assertThat(console.run("apply", "-f", file, "--dry-run")).isEqualTo(1);
     }
 
@@ -82,7 +85,7 @@ class OfflineTest {
 
         // Then
         assertThat(exit).isEqualTo(2);
-        assertThat(console.err()).contains("--offline asks no etcd");
+        assertThat(console.err()).contains("--offline cannot be combined with --dry-run");
     }
 
     private String file(String text) throws IOException {

@@ -78,13 +78,13 @@ class FailoverCommandTest {
                         cluster orders: forced failover pg1 -> pg2
                           ok  candidate  pg2 ends at 0/30
 
-                        NODE  ROLE           ANSWERED  LOG ENDS AT
+                        NODE  ROLE           LAST SEEN  END OF WAL
                         pg1   old primary    12 s ago         0/70
                         pg2   candidate      now              0/30
                         pg3   MISSING voter  never               -
 
-                        may be lost: 64 bytes of log were seen elsewhere; at most: unknown, nobody \
-                        saw what was written after that
+                        possible data loss: 64 more bytes of WAL were observed on other nodes; \
+                        maximum: unknown, because later writes could not be observed
                         """)
                 .contains("done: forced");
         assertThat(console.questions).hasSize(1);
@@ -105,7 +105,7 @@ class FailoverCommandTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("\"users\" is not the cluster's name");
+        assertThat(console.err()).contains("\"users\" does not match the cluster's name");
         assertThat(asked).extracting(FailoverRequest::dryRun).containsExactly(true);
     }
 
@@ -119,7 +119,7 @@ class FailoverCommandTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("say --confirm orders");
+        assertThat(console.err()).contains("pass --confirm orders");
 
         // When
         int confirmed = run("--confirm", "orders", "--to", "pg2", "--fenced");
@@ -177,7 +177,7 @@ class FailoverCommandTest {
         // Then
         assertThat(console.out())
                 .containsOnlyOnce(
-                        "waits: too-few-reachable: promoted, but the marker is not acknowledged");
+                        "waiting: too-few-reachable: promoted, but the marker is not acknowledged");
     }
 
     @Test
@@ -197,7 +197,7 @@ class FailoverCommandTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("is refused, nothing was touched: it changed");
+        assertThat(console.err()).contains("was refused, and nothing was changed: it changed");
         assertThat(console.out()).contains("NO  primary");
     }
 

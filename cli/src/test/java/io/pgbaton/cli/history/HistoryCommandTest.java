@@ -71,10 +71,10 @@ class HistoryCommandTest {
                         rule    ANY 1 ("pg3")
                         to reclone: pg1
 
-                        STEP     TOOK MS  SINCE BEGAN MS  DETAIL
-                        revoke      37.3              38  pg2, pg3
-                        promote     30.5              72
-                        seal        42.0             114  marker 0/3000210
+                        STEP     TOOK MS  ELAPSED MS  DETAIL
+                        revoke      37.3          38  pg2, pg3
+                        promote     30.5          72
+                        seal        42.0         114  marker 0/3000210
                         """);
     }
 
@@ -94,8 +94,8 @@ class HistoryCommandTest {
         assertThat(console.out())
                 .contains(
                         """
-                        back    pg1, rewound at 2026-11-21 13:00:00Z; lost 3 transactions in 264 bytes, from 0/3000148 to 0/3000250 on timeline 1
-                        back    pg3, rewound at 2026-11-21 13:00:00Z; what it lost is not known
+                        rejoin  pg1, rewound at 2026-11-21 13:00:00Z; lost 3 transactions in 264 bytes, from 0/3000148 to 0/3000250 on timeline 1
+                        rejoin  pg3, rewound at 2026-11-21 13:00:00Z; data loss unknown
                         """)
                 .doesNotContain("pg2, rewound");
     }
@@ -113,6 +113,7 @@ class HistoryCommandTest {
         // Then
         assertThat(exit).isEqualTo(1);
         assertThat(console.err())
-                .isEqualTo("pgbaton: cluster orders has no epoch 9; list them: pgbaton history\n");
+                .isEqualTo(
+                        "pgbaton: cluster orders has no epoch 9; to list the epochs, run: pgbaton history\n");
     }
 }

@@ -58,7 +58,8 @@ class AcknowledgeTest {
 
         // Then
         assertThat(exit).isZero();
-        assertThat(console.out()).contains("it was held by the fleet's budget: racks");
+        assertThat(console.out())
+                .contains("the hold was set by the fleet-wide failover budget: racks");
     }
 
     private void held(Hold.Kind kind) {

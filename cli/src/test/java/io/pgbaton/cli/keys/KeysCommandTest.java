@@ -37,8 +37,8 @@ class KeysCommandTest {
         assertThat(after.out())
                 .isEqualTo(
                         """
-                        2 keys put back, as of 2026-11-21T13:00:00Z
-                        nothing is failed over in orders before you run: pgbaton apply -f FILE --recover orders
+                        2 keys restored, as saved at 2026-11-21T13:00:00Z
+                        failover is disabled for orders until you run: pgbaton apply -f FILE --recover orders
                         """);
         assertThat(after.store.get(Key.spec("orders")).orElseThrow().value()).isEqualTo(SPEC);
         assertThat(after.store.get(Key.topology("orders")).orElseThrow().value())
@@ -68,7 +68,8 @@ class KeysCommandTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(before.err()).isEqualTo("pgbaton: " + file + " exists; name a new file\n");
+        assertThat(before.err())
+                .isEqualTo("pgbaton: " + file + " already exists; specify a new file\n");
     }
 
     @Test
@@ -83,7 +84,7 @@ class KeysCommandTest {
         // Then
         assertThat(refused).isEqualTo(1);
         assertThat(after.err())
-                .contains("etcd has 1 of these keys already")
+                .contains("etcd already has 1 of these keys")
                 .contains("--overwrite");
         assertThat(after.store.get(Key.spec("orders"))).isEmpty();
         assertThat(after.run("keys", "restore", file, "--overwrite")).isZero();
@@ -119,7 +120,7 @@ class KeysCommandTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(after.err()).contains("has a key that is never saved");
+        assertThat(after.err()).contains("contains a key that pgbaton keys save never writes");
         assertThat(after.store.list(Key.ROOT).entries()).isEmpty();
     }
 

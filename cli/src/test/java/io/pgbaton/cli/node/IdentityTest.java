@@ -36,7 +36,7 @@ class IdentityTest {
         assertThatThrownBy(this::check)
                 .isInstanceOf(Trouble.class)
                 .hasMessageContaining(
-                        "has another database (system identifier 666) than pg2 (7000)");
+                        "belongs to a different database cluster (system identifier 666) than pg2 (7000)");
     }
 
     @Test

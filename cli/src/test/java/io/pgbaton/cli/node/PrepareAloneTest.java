@@ -56,7 +56,7 @@ class PrepareAloneTest {
         // Then
         assertThat(exit).isEqualTo(1);
         assertThat(console.err())
-                .endsWith("pgbaton: a server runs on " + data + "; stop it first\n");
+                .endsWith("pgbaton: a server is running on " + data + "; stop it first\n");
         assertThat(data.resolve("PG_VERSION")).hasContent("17\n");
     }
 
@@ -78,8 +78,8 @@ class PrepareAloneTest {
         assertThat(console.err())
                 .isEqualTo(
                         """
-                        pgbaton: pg1 waits: another run of this works on its data
-                        pgbaton: pg1 starts as it is: it is a standby; the decider sends it to the primary
+                        pgbaton: pg1 is waiting: another run of node prepare is using its data directory
+                        pgbaton: pg1 starts unchanged: it is a standby; the decider sends it to the primary
                         """);
         assertThat(data.resolve("PG_VERSION")).hasContent("17\n");
     }
@@ -97,7 +97,7 @@ class PrepareAloneTest {
         // Then
         assertThat(exit).isZero();
         assertThat(console.err())
-                .startsWith("pgbaton: pg1 waits: etcd: 127.0.0.1:2379 asks for a user\n");
+                .startsWith("pgbaton: pg1 is waiting: etcd: 127.0.0.1:2379 asks for a user\n");
     }
 
     private static void made(Path file) {

@@ -124,7 +124,8 @@ class PrepareEmptyTest {
         prepare("pg2");
 
         // Then
-        assertThat(console.err()).contains("pg2 waits: it is the primary of epoch", "is empty");
+        assertThat(console.err())
+                .contains("pg2 is waiting: it is the primary of epoch", "is empty");
         assertThat(data).isEmptyDirectory();
     }
 

@@ -46,7 +46,7 @@ class PrepareInputTest {
                 .isEqualTo(
                         "pgbaton: "
                                 + folder
-                                + " has files and no PG_VERSION, so it is no data directory; correct --data,"
+                                + " contains files but no PG_VERSION, so it is not a data directory; correct --data,"
                                 + " or empty it for a base backup\n");
         assertThat(file).hasContent("dear");
     }
@@ -65,14 +65,14 @@ class PrepareInputTest {
         assertThat(new int[] {root, orphan, regular}).containsOnly(1);
         assertThat(console.err().lines())
                 .containsExactly(
-                        "pgbaton: / is no data directory; correct --data",
+                        "pgbaton: / is not a data directory; correct --data",
                         "pgbaton: "
                                 + folder.resolve("none/data")
-                                + " cannot be made: "
+                                + " cannot be created: "
                                 + folder.resolve("none")
-                                + " is no folder; create it for the user that runs PostgreSQL, or correct"
+                                + " is not a directory; create it for the user that runs PostgreSQL, or correct"
                                 + " --data",
-                        "pgbaton: " + file + " is no folder; correct --data");
+                        "pgbaton: " + file + " is not a directory; correct --data");
     }
 
     /**
@@ -105,7 +105,7 @@ class PrepareInputTest {
         // Then
         assertThat(exit).isZero();
         assertThat(console.err())
-                .isEqualTo("pgbaton: pg2 starts as it is: it is the primary of epoch 2\n");
+                .isEqualTo("pgbaton: pg2 starts unchanged: it is the primary of epoch 2\n");
     }
 
     /** Starting the primary without data would create an empty cluster under its name. */
@@ -128,10 +128,10 @@ class PrepareInputTest {
         assertThat(exit).isZero();
         assertThat(console.err())
                 .isEqualTo(
-                        "pgbaton: pg2 waits: it is the primary of epoch 2, and "
+                        "pgbaton: pg2 is waiting: it is the primary of epoch 2, and "
                                 + folder
-                                + " is empty; bring its data back, or order a failover: pgbaton failover"
-                                + " --force\npgbaton: pg2 starts as it is: it is the primary of epoch"
+                                + " is empty; restore its data directory, or force a failover: pgbaton failover"
+                                + " --force\npgbaton: pg2 starts unchanged: it is the primary of epoch"
                                 + " 2\n");
     }
 
@@ -144,8 +144,8 @@ class PrepareInputTest {
         assertThat(unknown).isEqualTo(3);
         assertThat(console.err())
                 .isEqualTo(
-                        "pgbaton: pg1 has no data yet: no such cluster is declared; make a database, or"
-                                + " copy the primary's\n");
+                        "pgbaton: pg1 has no data yet: no such cluster is declared; create a database, or"
+                                + " clone the primary\n");
     }
 
     /**

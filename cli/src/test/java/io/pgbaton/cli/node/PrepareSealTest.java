@@ -48,6 +48,6 @@ class PrepareSealTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("cannot run").doesNotContain("starts as it is");
+        assertThat(console.err()).contains("cannot run").doesNotContain("starts unchanged");
     }
 }

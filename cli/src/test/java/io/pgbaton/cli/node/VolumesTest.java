@@ -71,7 +71,8 @@ class VolumesTest {
             volumes.requireNoOther(living);
             assertThatThrownBy(() -> volumes.requireNoOther(copy))
                     .isInstanceOf(Trouble.class)
-                    .hasMessageStartingWith(log + " belongs to the server on " + living);
+                    .hasMessageStartingWith(
+                            log + " is also used by the running server on " + living);
         } finally {
             server.destroyForcibly();
         }
@@ -88,7 +89,7 @@ class VolumesTest {
         // When / Then
         assertThatThrownBy(volumes::empty)
                 .isInstanceOf(Trouble.class)
-                .hasMessageStartingWith(invoices + " is none of PostgreSQL's");
+                .hasMessageStartingWith(invoices + " is not a WAL file");
         assertThat(log.resolve("00000002.history")).exists();
     }
 }

@@ -35,7 +35,8 @@ class ReceiversCommandTest {
         assertThat(exit).isZero();
         assertThat(console.store.get(ReceiverKeys.declared("chat")).orElseThrow().value())
                 .isEqualTo(new StoredSpec(YAML, "ann", CommandConsole.NOW));
-        assertThat(console.out()).startsWith("receiver chat stored; a gateway tells it of alerts");
+        assertThat(console.out())
+                .startsWith("receiver chat stored; a gateway now sends alerts to it");
     }
 
     @Test
@@ -69,7 +70,7 @@ class ReceiversCommandTest {
                 .isEqualTo(
                         """
                         RECEIVER  FORMAT  CLUSTERS  STATE
-                        chat      slack   all       NOT REACHED since 2026-11-21 13:00:00Z: example.com hangs
+                        chat      slack   all       FAILING since 2026-11-21 13:00:00Z: example.com hangs
                         """);
     }
 
@@ -85,8 +86,9 @@ class ReceiversCommandTest {
         // Then
         assertThat(exit).isZero();
         assertThat(again).isEqualTo(1);
-        assertThat(console.out()).isEqualTo("receiver chat is removed\n");
-        assertThat(console.err()).isEqualTo("pgbaton: there is no receiver chat; known: none\n");
+        assertThat(console.out()).isEqualTo("receiver chat was removed\n");
+        assertThat(console.err())
+                .isEqualTo("pgbaton: there is no receiver chat; known receivers: none\n");
     }
 
     private void declared() {

@@ -59,10 +59,10 @@ class SiteCommandsTest {
 
         // Then
         assertThat(exit).isZero();
-        assertThat(console.questions).containsExactly("Type the site's name to go on: ");
+        assertThat(console.questions).containsExactly("Type the site's name to continue: ");
         assertThat(console.out())
                 .containsSubsequence(
-                        "what came after noon", "site b serves", "lost: what came after noon");
+                        "what came after noon", "site b serves", "data loss: what came after noon");
     }
 
     @Test
@@ -72,7 +72,8 @@ class SiteCommandsTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("\"a\" is not the site's name, b; nothing was done");
+        assertThat(console.err())
+                .contains("\"a\" does not match the site's name, b; nothing was changed");
         assertThat(asked).singleElement().matches(SiteTake::dryRun);
     }
 
@@ -118,7 +119,7 @@ class SiteCommandsTest {
         console.run("site", "ack");
 
         // Then
-        assertThat(console.out()).isEqualTo("pg4: /srv/kept stays until you delete it\n");
+        assertThat(console.out()).isEqualTo("pg4: /srv/kept is kept until you delete it\n");
         assertThat(console.store.get(key).orElseThrow().value().kept()).isNull();
     }
 

@@ -77,6 +77,7 @@ class ReturnLinesTest {
 
         // Then
         assertThat(console.out())
-                .contains("reclone   pg3: its log left the line in epoch 1, or may have\n");
+                .contains(
+                        "reclone   pg3: has or may have diverged from the primary's timeline in epoch 1\n");
     }
 }

@@ -120,7 +120,7 @@ class StatusCommandTest {
         assertThat(exit).isZero();
         assertThat(console.out())
                 .contains(
-                        "VERDICT   disk-full about pg2 since 2026-11-21 12:56:00Z (4m ago): its"
+                        "VERDICT   disk-full for pg2 since 2026-11-21 12:56:00Z (4m ago): its"
                                 + " server has no room to write to (53100), told to [a, b, c]"
                                 + " (docs/refusals.md#disk-full)");
     }
@@ -163,7 +163,7 @@ class StatusCommandTest {
                         """
                         SUSPECTED pg2 since 2026-11-21 12:59:59Z (1s ago), by vantage a, b
                         RECOVERY  epoch 2, failover from pg1 to pg2: PROMOTING, began 2026-11-21 12:55:59Z (4m ago): dead: refused at a, b, c
-                        HELD      after a failover, until 2026-11-21 13:11:00Z (in 11m): failed over from pg1 to pg2; acknowledge it: pgbaton release
+                        HELD      after a failover, until 2026-11-21 13:11:00Z (in 11m): failed over from pg1 to pg2; to acknowledge: pgbaton release
                         refused   TOO_FEW_VOTERS at 2026-11-21 12:59:55Z (5s ago): 1 of 2 voters can be revoked, 2 are needed
                                     pg1: down
                                     pg3: does not answer
@@ -260,13 +260,13 @@ class StatusCommandTest {
         assertThat(console.err())
                 .isEqualTo(
                         """
-                        pgbaton: etcd has no quorum: nothing is decided, nothing is demoted; a primary that lives goes on serving, one that dies is not replaced
-                        asked: 127.0.0.41:2379; start its members, or correct --etcd
+                        pgbaton: etcd has no quorum: pgbaton cannot fail over and demotes no primary; a running primary keeps serving clients, but a failed one is not replaced
+                        tried: 127.0.0.41:2379; start the etcd members, or correct --etcd
                         """);
         assertThat(console.out())
                 .contains(
                         """
-                        cluster orders, as the monitors see it
+                        cluster orders, as observed by the health-monitors
 
                         NODE  ROLE     REGION  STATE                TIMELINE  LAG BYTES  LAG SECONDS  EPOCH
                         pg1   -        -       down (2/2 vantages)         -          -            -      -
@@ -287,7 +287,7 @@ class StatusCommandTest {
         assertThat(exit).isEqualTo(1);
         assertThat(console.out()).isEmpty();
         assertThat(console.err())
-                .contains("asked: 127.0.0.1:2379;", "--monitors", "PGBATON_MONITORS")
+                .contains("tried: 127.0.0.1:2379;", "--monitors", "PGBATON_MONITORS")
                 .doesNotContain("127.0.0.5");
     }
 
@@ -317,7 +317,7 @@ class StatusCommandTest {
         // Then
         assertThat(console.err())
                 .isEqualTo(
-                        "pgbaton: there is more than one cluster; say which: --cluster"
+                        "pgbaton: etcd has more than one cluster; select one with --cluster"
                                 + " billing|orders\n");
         assertThat(none.err())
                 .isEqualTo(

@@ -111,7 +111,7 @@ class StatusWaitTest {
     private void assertNotWell(String... reasons) {
         assertThat(console.run("status", "--wait", "2s")).isEqualTo(1);
         assertThat(console.err())
-                .startsWith("pgbaton: cluster orders is not well:\n")
+                .startsWith("pgbaton: cluster orders is not healthy:\n")
                 .contains(reasons);
     }
 

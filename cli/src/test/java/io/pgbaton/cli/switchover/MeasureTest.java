@@ -103,11 +103,11 @@ class MeasureTest {
         assertThat(String.join("\n", lines))
                 .isEqualTo(
                         """
-                        what 4 writers saw through app@pg1/shop:
-                          gap      not ended after 32000 ms (limit 2000 ms); before the order usually 12 ms, at most 30 ms
+                        results for 4 test clients connected through app@pg1/shop:
+                          gap      still open after 32000 ms (limit 2000 ms); before the switchover: median 12 ms, maximum 30 ms
                           failed   4 (limit 0)
                                    4 x terminated
-                          unknown  3 of the failed had no answer to their commit; not read back
+                          unknown  3 of the failed statements got no response to their commit; their outcome could not be verified
                           logins   9 failed
                                    9 x refused
                           lost     an unknown number of 300 acknowledged commits (synchronous_commit = on)""");

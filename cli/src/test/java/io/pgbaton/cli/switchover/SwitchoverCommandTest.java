@@ -92,7 +92,7 @@ class SwitchoverCommandTest {
         assertThat(exit).isEqualTo(1);
         assertThat(console.err())
                 .isEqualTo(
-                        "pgbaton: the switchover of orders was given up, the old primary takes the"
+                        "pgbaton: the switchover of orders was rolled back, and the old primary accepts"
                                 + " writes: pool rw did not pause in time\n");
     }
 
@@ -107,7 +107,7 @@ class SwitchoverCommandTest {
         // Then
         assertThat(exit).isEqualTo(1);
         assertThat(console.out()).contains("pg1 -> ?", "NO  candidate  pg2 is unreachable");
-        assertThat(console.err()).contains("is refused, nothing was touched");
+        assertThat(console.err()).contains("was refused, and nothing was changed");
     }
 
     @Test
@@ -120,7 +120,7 @@ class SwitchoverCommandTest {
 
         // Then
         assertThat(exit).isZero();
-        assertThat(console.out()).contains("ok  candidate", "nothing stands against it");
+        assertThat(console.out()).contains("ok  candidate", "no blockers for a switchover");
         assertThat(asked().dryRun()).isTrue();
     }
 
@@ -228,7 +228,7 @@ class SwitchoverCommandTest {
 
         // Then
         assertThat(exit).isLessThan(2);
-        assertThat(console.out()).contains("ASKED     switchover to pg2 by ann, not begun");
+        assertThat(console.out()).contains("REQUESTED switchover to pg2 by ann, not started");
     }
 
     @Test

@@ -38,8 +38,8 @@ class StepCommandTest {
         assertThat(nobody).isEqualTo(1);
         assertThat(mistyped).isEqualTo(1);
         assertThat(console.err())
-                .contains("say --confirm orders")
-                .contains("\"billing\" is not the cluster's name");
+                .contains("pass --confirm orders")
+                .contains("\"billing\" does not match the cluster's name");
         assertThat(order().state()).isEqualTo(State.FOLLOWING);
     }
 
@@ -56,8 +56,8 @@ class StepCommandTest {
         assertThat(console.out())
                 .isEqualTo(
                         """
-                        the data of PostgreSQL 17 are deleted: pg1, pg2, pg3
-                        there is no way back then
+                        the PostgreSQL 17 data will be deleted on: pg1, pg2, pg3
+                        you cannot switch back afterwards
                         cluster orders: PostgreSQL 18 serves; the upgrade is over
                         """);
     }

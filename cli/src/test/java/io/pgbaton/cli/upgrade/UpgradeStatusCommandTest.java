@@ -44,14 +44,14 @@ class UpgradeStatusCommandTest {
                 .isEqualTo(
                         """
                         cluster orders: PostgreSQL 17 serves, 18 follows it; pgbaton major-upgrade switchover has it serve
-                        behind      3 MB
+                        lag         3 MB
                         same rows   in 211 of 215 tables
                         switchover  can be run now
 
                         NODE    COPIED  STATE
-                        pg1-18       -  follows pg3-18
-                        pg2-18       -  follows pg3-18
-                        pg3-18       -  follows pg2
+                        pg1-18       -  replicates from pg3-18
+                        pg2-18       -  replicates from pg3-18
+                        pg3-18       -  replicates from pg2
                         """);
     }
 
@@ -75,8 +75,8 @@ class UpgradeStatusCommandTest {
                 .startsWith("cluster orders: PostgreSQL 17 serves, 18 is being made; pg3-18 copies")
                 .contains("switchover  cannot be run now: pg2 cannot be asked: refused")
                 .contains("pg3-18    43 %  copies pg3")
-                .contains("pg1-18       -  has not begun")
-                .doesNotContain("behind");
+                .contains("pg1-18       -  has not started")
+                .doesNotContain("\nlag ");
     }
 
     @Test
@@ -116,7 +116,7 @@ class UpgradeStatusCommandTest {
                 .startsWith("{")
                 .contains("\"behind\" : 512", "\"step\" : \"switchover\"", "\"possible\" : false")
                 .contains("\"against\" : [ \"pg1-18 does not follow\" ]")
-                .contains("\"doing\" : \"is not seen to follow pg3-18\"");
+                .contains("\"doing\" : \"is not confirmed to replicate from pg3-18\"");
     }
 
     private static UpgradedNode copying(String node, String order) {

@@ -31,7 +31,7 @@ public record ReadPosition(SortedMap<Partition, Long> next) {
         for (String part : text.isEmpty() ? new String[0] : text.split(",", -1)) {
             Matcher found = PART.matcher(part);
             if (!found.matches()) {
-                throw new IllegalArgumentException("no id of an event of this stream");
+                throw new IllegalArgumentException("not a valid event ID for this stream");
             }
             Topic topic = Topic.valueOf(found.group(1).toUpperCase(Locale.ROOT));
             next.put(

@@ -76,7 +76,9 @@ public class TopicReader {
     private void read() {
         try {
             if (!resolvable()) {
-                LOG.warnf("no name resolves, trying on kafka=%s", bootstrap);
+                LOG.warnf(
+                        "cannot resolve any Kafka broker's host name, retrying kafka=%s",
+                        bootstrap);
             }
             while (!resolvable()) {
                 Thread.sleep(RETRY);
@@ -88,9 +90,9 @@ public class TopicReader {
                                     e ->
                                             LOG.errorf(
                                                     e,
-                                                    "events are read no more; correct"
-                                                            + " kafka.bootstrap.servers and start"
-                                                            + " anew kafka=%s",
+                                                    "stopped reading events from Kafka; correct"
+                                                            + " kafka.bootstrap.servers and restart"
+                                                            + " the gateway kafka=%s",
                                                     bootstrap));
         } catch (InterruptedException e) {
             LOG.debug("stopped before events were read");
@@ -145,7 +147,7 @@ public class TopicReader {
                                                     record.partition(), record.offset(), event)));
         } catch (MalformedEvent e) {
             LOG.warnf(
-                    "record is no event, passed over topic=%s partition=%d offset=%d reason=%s",
+                    "skipping malformed event topic=%s partition=%d offset=%d reason=%s",
                     record.topic(), record.partition(), record.offset(), e.getMessage());
         }
     }

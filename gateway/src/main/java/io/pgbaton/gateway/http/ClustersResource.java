@@ -25,7 +25,7 @@ public class ClustersResource {
     }
 
     @GET
-    @Operation(summary = "All clusters, each as pgbaton status --json shows it")
+    @Operation(summary = "List all clusters, in the format of pgbaton status --json")
     public List<ClusterStatus> clusters() {
         service.requireLoaded();
         return service.board().statuses();
@@ -33,10 +33,10 @@ public class ClustersResource {
 
     @GET
     @Path("{name}")
-    @Operation(summary = "One cluster, as pgbaton status --json shows it")
-    @APIResponse(responseCode = "200", description = "The cluster")
+    @Operation(summary = "Get one cluster, in the format of pgbaton status --json")
+    @APIResponse(responseCode = "200", description = "The cluster's status")
     @APIResponse(responseCode = "404", description = "There is no cluster of that name")
-    @APIResponse(responseCode = "503", description = "etcd was not read yet")
+    @APIResponse(responseCode = "503", description = "The gateway has not read etcd yet")
     public ClusterStatus cluster(@PathParam("name") String name) {
         service.requireLoaded();
         return service.board()
@@ -46,7 +46,7 @@ public class ClustersResource {
                                 new Problem(
                                         404,
                                         "no such cluster",
-                                        "Known are: "
+                                        "Known clusters: "
                                                 + String.join(", ", service.board().clusters())));
     }
 }

@@ -47,7 +47,7 @@ final class EventStream {
     private void run(MultiEmitter<? super OutboundSseEvent> follower) {
         try {
             await(follower);
-            follower.emit(alive("events from here on"));
+            follower.emit(alive("stream started"));
             while (!follower.isCancelled()) {
                 await(follower);
                 follower.emit(next());
@@ -69,14 +69,15 @@ final class EventStream {
             return sse.newEventBuilder()
                     .name("missed")
                     .id(reading.position().toString())
-                    .data("some events are too old to be sent; see pgbaton events --since")
+                    .data(
+                            "some events are no longer buffered and were skipped; to read them, run pgbaton events --since")
                     .build();
         }
         long end = System.nanoTime() + KEEP_ALIVE.toNanos();
         while (true) {
             Envelope event = reading.next(Duration.ofNanos(end - System.nanoTime()));
             if (event == null) {
-                return alive("nothing new");
+                return alive("keep-alive");
             }
             if (cluster == null || cluster.equals(event.data().cluster())) {
                 return sse.newEventBuilder()

@@ -38,17 +38,17 @@ public class EventsResource {
     @GET
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @Operation(
-            summary = "Events as they come, each a CloudEvent in its JSON form",
+            summary = "Stream events as they occur, each as a CloudEvent in JSON",
             description =
-                    "Goes on after the event whose id is given as Last-Event-ID, also where another"
-                            + " gateway sent it; without one it begins now. An event named missed"
-                            + " says that some are too old to be sent.")
+                    "Resumes after the event whose ID is given in Last-Event-ID, even if another"
+                            + " gateway sent it. Without that header, the stream starts with the next event. An event named missed"
+                            + " indicates that older events are no longer available.")
     @APIResponse(
             responseCode = "200",
             description = "Server-sent events",
             content = @Content(schema = @Schema(type = SchemaType.STRING)))
     public Multi<OutboundSseEvent> stream(
-            @Parameter(description = "Of this cluster only") @QueryParam("cluster")
+            @Parameter(description = "Send only the events of this cluster") @QueryParam("cluster")
                     @Nullable String cluster,
             @HeaderParam("Last-Event-ID") @Nullable String last,
             @Context Sse sse) {
@@ -64,8 +64,8 @@ public class EventsResource {
         } catch (IllegalArgumentException e) {
             throw new Problem(
                     400,
-                    "Last-Event-ID is no id of this stream",
-                    "Send the id of the last event as it came, or leave the header out.");
+                    "Last-Event-ID is not a valid ID for this stream",
+                    "Send the ID of the last event exactly as it was received, or omit the header.");
         }
     }
 }

@@ -18,8 +18,6 @@ public class ManualResource {
     public String page(@PathParam("page") String page) {
         return Manual.html(page)
                 .orElseThrow(
-                        () ->
-                                new Problem(
-                                        404, "no such page", "docs/README.md lists all of them."));
+                        () -> new Problem(404, "no such page", "docs/README.md lists all pages."));
     }
 }

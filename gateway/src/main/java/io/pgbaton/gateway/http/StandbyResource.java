@@ -31,17 +31,20 @@ public class StandbyResource {
 
     @GET
     @Operation(
-            summary = "Whether clients may read from a node",
-            description = "For load balancers, which go by the status of the answer.")
-    @APIResponse(responseCode = "200", description = "They may")
+            summary = "Check whether a node may serve reads",
+            description =
+                    "A health check for load balancers, which use the response's status code.")
+    @APIResponse(responseCode = "200", description = "The node may serve reads")
     @APIResponse(responseCode = "404", description = "There is no such cluster or node")
-    @APIResponse(responseCode = "503", description = "Not now; the answer says why")
+    @APIResponse(
+            responseCode = "503",
+            description = "The node must not serve reads now; the response gives the reason")
     public ClusterStatus.NodeLine standby(
             @PathParam("name") String name,
             @PathParam("node") String node,
             @Parameter(
                             description =
-                                    "How many bytes of the log it may lack, besides the limit of the cluster file")
+                                    "Maximum replication lag in bytes of WAL, in addition to the limit in the cluster file")
                     @QueryParam("lag")
                     @DefaultValue("9223372036854775807")
                     long lag) {
@@ -50,14 +53,19 @@ public class StandbyResource {
                         .filter(one -> one.node().equals(node))
                         .findFirst()
                         .orElseThrow(
-                                () -> new Problem(404, "no such node", name + " has no " + node));
+                                () ->
+                                        new Problem(
+                                                404,
+                                                "no such node",
+                                                name + " has no node " + node));
         Long lacks = line.lagBytes();
         String objection = line.noReads();
         if (objection == null && lacks != null && lacks > lag) {
-            objection = "it lacks " + lacks + " bytes; " + lag + " are allowed";
+            objection =
+                    "its replication lag is " + lacks + " bytes; at most " + lag + " are allowed";
         }
         if (objection != null) {
-            throw new Problem(503, "not to be read from now", objection);
+            throw new Problem(503, "node is not available for reads", objection);
         }
         return line;
     }

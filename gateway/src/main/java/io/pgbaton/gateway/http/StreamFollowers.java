@@ -22,7 +22,8 @@ public class StreamFollowers {
             throw new Problem(
                     503,
                     "too many streams are open",
-                    "This gateway serves %d; end some, or ask another gateway.".formatted(MOST));
+                    "This gateway serves at most %d streams; close some, or use another gateway."
+                            .formatted(MOST));
         }
         return stream.onTermination().invoke(free::release);
     }

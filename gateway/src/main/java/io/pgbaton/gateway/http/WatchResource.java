@@ -35,8 +35,9 @@ public class WatchResource {
     @GET
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @Operation(
-            summary = "Everything that the page shows, whenever it changes",
-            description = "For the page that came with this gateway; others may change its form.")
+            summary = "Stream all data that the web page shows, whenever it changes",
+            description =
+                    "Intended only for this gateway's own web page. The format may change between versions.")
     @APIResponse(
             responseCode = "200",
             description = "Server-sent events",

@@ -68,7 +68,7 @@ public final class PageFeed {
                 String page = Json.write(pages.get());
                 browsers.forEach(browser -> browser.emit(page));
             } catch (RuntimeException e) {
-                LOG.error("the page cannot be made", e);
+                LOG.error("cannot build the web page's data", e);
             }
             LockSupport.parkNanos(LEAST.toNanos());
             await();
@@ -83,7 +83,7 @@ public final class PageFeed {
     private void await() {
         try {
             boolean soon = changed.tryAcquire(CALM.toMillis(), TimeUnit.MILLISECONDS);
-            LOG.tracef("page due changed=%s", soon);
+            LOG.tracef("page update due changed=%s", soon);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

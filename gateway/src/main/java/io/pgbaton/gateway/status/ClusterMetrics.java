@@ -149,7 +149,9 @@ public final class ClusterMetrics implements AutoCloseable {
                 metric.gauge().register(rows, true);
             }
         } catch (RuntimeException e) {
-            LOG.infof("metrics are as they were cause=%s", e.getMessage());
+            LOG.infof(
+                    "cannot update cluster metrics, keeping previous values cause=%s",
+                    e.getMessage());
         }
     }
 

@@ -39,7 +39,7 @@ public final class LagHistory implements AutoCloseable {
         try {
             add(statuses.get());
         } catch (RuntimeException e) {
-            LOG.infof("lag of this minute is not known cause=%s", e.getMessage());
+            LOG.infof("cannot sample replication lag cause=%s", e.getMessage());
         }
     }
 

@@ -64,6 +64,6 @@ record MirroredStore(Mirror mirror, Store store) implements Store {
     public void close() {}
 
     private static UnsupportedOperationException onlyRead() {
-        return new UnsupportedOperationException("a mirror is only read");
+        return new UnsupportedOperationException("the etcd mirror is read-only");
     }
 }

@@ -76,7 +76,7 @@ final class DeciderWatch implements AutoCloseable {
                             cluster,
                             ALERT,
                             "critical",
-                            "no failover-coordinator decides for %s: a primary that dies is not replaced, and nobody looks for what else is wrong; start one"
+                            "no failover-coordinator manages %s: a failed primary will not be replaced, and other problems go undetected; start a failover-coordinator"
                                     .formatted(cluster),
                             "refusals.md#" + ALERT,
                             now));

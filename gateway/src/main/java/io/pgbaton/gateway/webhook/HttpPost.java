@@ -89,7 +89,7 @@ public final class HttpPost implements Post, AutoCloseable {
         } catch (InterruptedException e) {
             answer.cancel(true);
             Thread.currentThread().interrupt();
-            return new Answer.Failed("the gateway is being stopped");
+            return new Answer.Failed("the gateway is shutting down");
         }
     }
 
@@ -120,7 +120,7 @@ public final class HttpPost implements Post, AutoCloseable {
         }
         throw new IllegalArgumentException(
                 written(receiver)
-                        + " has no URL in its first line; write one that begins with https:// or http://");
+                        + " has no URL in its first line; enter one that begins with https:// or http://");
     }
 
     /**
@@ -134,7 +134,7 @@ public final class HttpPost implements Post, AutoCloseable {
 
     private Answer gone(ServerAddress url, ReceiverSpec receiver) {
         return new Answer.Failed(
-                "%s wants no more messages (HTTP status %d), so none is sent; write another URL into %s, or run: pgbaton receivers remove %s"
+                "%s no longer accepts messages (HTTP status %d), so none are sent; put another URL in %s, or run: pgbaton receivers remove %s"
                         .formatted(url.host(), GONE, written(receiver), receiver.name()));
     }
 
@@ -155,23 +155,23 @@ public final class HttpPost implements Post, AutoCloseable {
     }
 
     private static Answer judged(int status, String host, ReceiverSpec receiver) {
-        String said = host + " answers with HTTP status " + status;
+        String said = host + " responded with HTTP status " + status;
         return switch (status / 100) {
             case 2 -> new Answer.Accepted();
             case 3 ->
                     new Answer.Failed(
                             said
-                                    + ", a redirect, which is not followed; write the URL that it leads to into "
+                                    + ", a redirect, which is not followed; put the target URL in "
                                     + written(receiver));
             case 4 ->
                     switch (status) {
                         case 400, 413, 415, 422 ->
                                 new Answer.Refused(
                                         said
-                                                + ": it does not take the message; is the format right?");
+                                                + ": it rejected the message; check the receiver's format");
                         case 407 ->
                                 new Answer.Failed(
-                                        "the proxy on the way to %s does not take the gateway's login (HTTP status 407); correct https_proxy or http_proxy in the gateway's environment"
+                                        "the proxy for %s rejected the gateway's credentials (HTTP status 407); correct https_proxy or http_proxy in the gateway's environment"
                                                 .formatted(host));
                         case 408, 429 -> new Answer.Failed(said + ": it is busy");
                         case GONE ->
@@ -179,35 +179,41 @@ public final class HttpPost implements Post, AutoCloseable {
                                         said
                                                 + ": its channel is archived, or the URL in "
                                                 + written(receiver)
-                                                + " was withdrawn");
+                                                + " was revoked");
                         default ->
                                 new Answer.Failed(
                                         said
-                                                + "; is the URL in "
+                                                + "; check the URL in "
                                                 + written(receiver)
-                                                + " still right, and the secret the receiver's?");
+                                                + " and the receiver's secret");
                     };
-            default -> new Answer.Failed(said + "; look after it");
+            default -> new Answer.Failed(said + "; check the receiver");
         };
     }
 
     private String why(Throwable e, String host, ReceiverSpec receiver) {
         return switch (e) {
             case TimeoutException t ->
-                    host + " does not answer within " + timeout.toSeconds() + " s; look after it";
+                    host
+                            + " did not respond within "
+                            + timeout.toSeconds()
+                            + " s; check the receiver";
             case IllegalArgumentException i -> String.valueOf(i.getMessage());
             case HttpConnectTimeoutException t ->
-                    host + " cannot be reached; is a firewall between?";
+                    host + " is unreachable (connection timed out); check for a firewall";
             case ConnectException c ->
                     host
-                            + " refuses connections, or is not known; start it, or correct "
+                            + " refuses connections or cannot be resolved; start the receiver, or correct "
                             + written(receiver);
             case SSLException s ->
                     host
-                            + " has a certificate that this gateway does not trust; add its authority to this"
-                            + " host's (update-ca-certificates, update-ca-trust)";
+                            + " has a certificate that this gateway does not trust; add its CA to this"
+                            + " host's trust store (update-ca-certificates, update-ca-trust)";
             default ->
-                    host + " does not answer (" + e.getClass().getSimpleName() + "); look after it";
+                    host
+                            + " did not respond ("
+                            + e.getClass().getSimpleName()
+                            + "); check the receiver";
         };
     }
 

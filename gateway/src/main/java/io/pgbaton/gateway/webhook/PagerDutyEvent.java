@@ -58,7 +58,7 @@ final class PagerDutyEvent {
                         Map.of("what to do", runbook.told())));
         String address = runbook.address();
         if (address != null) {
-            event.put("links", List.of(Map.of("href", address, "text", "What to do")));
+            event.put("links", List.of(Map.of("href", address, "text", "Runbook")));
         }
         return event;
     }

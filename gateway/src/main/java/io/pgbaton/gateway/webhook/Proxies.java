@@ -81,7 +81,7 @@ final class Proxies extends ProxySelector {
             // Discard the exception, because the proxy's address may contain a password.
         }
         throw new IllegalArgumentException(
-                "the gateway's environment has a %s that is no http://host:port; correct it"
+                "%s in the gateway's environment is not of the form http://host:port; correct it"
                         .formatted(name));
     }
 

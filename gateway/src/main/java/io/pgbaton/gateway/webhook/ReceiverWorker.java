@@ -94,12 +94,15 @@ final class ReceiverWorker implements AutoCloseable {
                 try {
                     serve(log.of(receiver.name()));
                 } catch (RuntimeException e) {
-                    LOG.errorf(e, "beginning anew receiver=%s", receiver.name());
+                    LOG.errorf(
+                            e,
+                            "alert delivery failed unexpectedly, restarting the worker receiver=%s",
+                            receiver.name());
                     Thread.sleep(AFTER_A_MISTAKE);
                 }
             }
         } catch (InterruptedException e) {
-            LOG.debugf("no longer told receiver=%s", receiver.name());
+            LOG.debugf("alert delivery stopped receiver=%s", receiver.name());
         }
     }
 
@@ -160,10 +163,10 @@ final class ReceiverWorker implements AutoCloseable {
             return;
         }
         if (trouble == null) {
-            LOG.infof("told of alerts receiver=%s", receiver.name());
+            LOG.infof("alert delivery succeeded receiver=%s", receiver.name());
         } else {
             LOG.warnf(
-                    "not told of alerts, trying on receiver=%s reason=%s",
+                    "alert delivery failed, retrying receiver=%s reason=%s",
                     receiver.name(), trouble);
         }
         boolean goesOn = trouble != null && before != null && before.trouble() != null;

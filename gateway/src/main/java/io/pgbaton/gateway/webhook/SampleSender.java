@@ -64,14 +64,14 @@ final class SampleSender {
                     case Post.Answer.Refused refused -> refused.why();
                     case Post.Answer.Failed failed -> failed.why();
                 };
-        LOG.infof("sample sent receiver=%s trouble=%s", receiver.name(), trouble);
+        LOG.infof("test alert sent receiver=%s trouble=%s", receiver.name(), trouble);
         Sample tried = sample.value().tried(clock.instant(), trouble);
         try {
             store.commit(
                     fence,
                     List.of(Change.replace(ReceiverKeys.sample(receiver.name()), sample, tried)));
         } catch (StoreUnavailable e) {
-            LOG.debugf("nobody is told of it reason=%s", e.getMessage());
+            LOG.debugf("cannot store the test alert's result in etcd reason=%s", e.getMessage());
         }
     }
 
@@ -83,7 +83,7 @@ final class SampleSender {
                         receiver.name(),
                         Message.SAMPLE,
                         "warning",
-                        "a test of pgbaton's alerts by %s: nothing is wrong; close it by hand"
+                        "test alert from pgbaton, requested by %s: nothing is wrong; close it manually"
                                 .formatted(sample.author()),
                         "gateway.md#being-told-of-alerts",
                         sample.asked()),

@@ -18,9 +18,9 @@ final class SlackText {
         String about = alert.subject().equals(message.cluster()) ? "" : " " + alert.subject();
         String text =
                 message.over()
-                        ? "%s%s: %s is over (%s)"
+                        ? "%s%s: %s is resolved (%s)"
                                 .formatted(message.cluster(), about, alert.alert(), alert.text())
-                        : "%s: %s%s: %s (%s; what to do: %s)"
+                        : "%s: %s%s: %s (%s; runbook: %s)"
                                 .formatted(
                                         alert.severity(),
                                         message.cluster(),

@@ -187,12 +187,12 @@ public final class StoreAlarm implements AutoCloseable {
                 "etcd",
                 AWAY,
                 "critical",
-                "etcd does not answer, or has no quorum: nothing is decided for %s, and a primary that dies is not replaced%s; start etcd's members"
+                "etcd is unreachable or has no quorum: no failover is possible for %s, so a failed primary will not be replaced%s; start the etcd members"
                         .formatted(
                                 String.join(", ", clusters),
                                 demoted.isEmpty()
                                         ? ""
-                                        : ". Patroni lets nobody write to %s meanwhile, unless its failsafe_mode is on"
+                                        : ". Meanwhile Patroni blocks all writes to %s, unless its failsafe_mode is on"
                                                 .formatted(String.join(", ", demoted))),
                 "refusals.md#" + AWAY,
                 since);

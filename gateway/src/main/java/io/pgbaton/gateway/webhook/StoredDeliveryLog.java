@@ -84,7 +84,7 @@ record StoredDeliveryLog(Store store, Fence fence, Lease lease) implements Deliv
     }
 
     private static void await(StoreUnavailable e) throws InterruptedException {
-        LOG.debugf("store is away, trying on reason=%s", e.getMessage());
+        LOG.debugf("etcd is unavailable, retrying reason=%s", e.getMessage());
         Thread.sleep(RETRY);
     }
 }

@@ -29,7 +29,9 @@ final class Told {
                 ReceiverSpec receiver = ReceiverSpecReader.stored(yaml);
                 declared.put(receiver.name(), receiver);
             } catch (InvalidSpec | IllegalArgumentException e) {
-                LOG.warnf("receiver does not read key=%s reason=%s", entry.path(), e.getMessage());
+                LOG.warnf(
+                        "cannot parse stored receiver key=%s reason=%s",
+                        entry.path(), e.getMessage());
             }
         }
         return declared;
@@ -44,7 +46,8 @@ final class Told {
                         entry.path().substring(Key.alertsPrefix().length()),
                         mirror.view().read(entry, StandingAlert.class).value());
             } catch (IllegalArgumentException e) {
-                LOG.warnf("alert does not read key=%s reason=%s", entry.path(), e.getMessage());
+                LOG.warnf(
+                        "cannot parse stored alert key=%s reason=%s", entry.path(), e.getMessage());
             }
         }
         return alerts;

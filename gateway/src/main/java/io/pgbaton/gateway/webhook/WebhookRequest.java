@@ -78,7 +78,7 @@ record WebhookRequest(String body, Map<String, String> headers) {
                 | WebhookSigningException e) {
             throw new IllegalArgumentException(
                     file
-                            + " has no secret of Standard Webhooks; write whsec_ and 32 random bytes in"
+                            + " does not contain a valid Standard Webhooks secret; use whsec_ followed by 32 random bytes in"
                             + " Base64, for example: echo whsec_$(openssl rand -base64 32) >"
                             + file,
                     e);

@@ -198,11 +198,11 @@ class HttpPostTest {
             delimiter = '|',
             value = {
                 "302 | a redirect, which is not followed",
-                "401 | still right, and the secret the receiver's?",
-                "404 | still right",
-                "407 | the proxy on the way to 127.0.0.1 does not take the gateway's login",
+                "401 | and the receiver's secret",
+                "404 | check the URL in",
+                "407 | the proxy for 127.0.0.1 rejected the gateway's credentials",
                 "429 | it is busy",
-                "503 | look after it",
+                "503 | check the receiver",
             })
     void shouldSayWhatIsWrongAndNotTellTheUrl(int status, String advice) {
         // Given
@@ -250,7 +250,7 @@ class HttpPostTest {
 
         // Then
         assertThat(((Answer.Failed) again).why())
-                .contains("wants no more messages")
+                .contains("no longer accepts messages")
                 .contains("pgbaton receivers remove on-call");
         assertThat(asked).isEqualTo(1);
         assertThat(requests).hasSize(2);
@@ -397,7 +397,8 @@ class HttpPostTest {
         // Then
         assertThat(answer)
                 .isEqualTo(
-                        new Answer.Failed("127.0.0.1 does not answer within 2 s; look after it"));
+                        new Answer.Failed(
+                                "127.0.0.1 did not respond within 2 s; check the receiver"));
     }
 
     @Test
@@ -437,7 +438,7 @@ class HttpPostTest {
         // Then
         assertThat(said.get(0)).contains("none: does not exist; put the URL there");
         assertThat(said.get(1)).contains("words has no URL").doesNotContain("ann");
-        assertThat(said.get(2)).contains("bad has no secret of Standard Webhooks");
+        assertThat(said.get(2)).contains("bad does not contain a valid Standard Webhooks secret");
     }
 
     @Test

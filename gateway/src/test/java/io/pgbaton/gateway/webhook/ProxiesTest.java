@@ -78,7 +78,8 @@ class ProxiesTest {
 
         // When, Then
         assertThatThrownBy(() -> way(environment, URI.create("https://hooks.example.org")))
-                .hasMessageContaining("has a https_proxy that is no http://host:port")
+                .hasMessageContaining(
+                        "https_proxy in the gateway's environment is not of the form http://host:port")
                 .hasMessageNotContaining("sesame");
     }
 

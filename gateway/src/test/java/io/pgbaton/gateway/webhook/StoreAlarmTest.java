@@ -78,7 +78,7 @@ class StoreAlarmTest {
         // Then
         await().until(() -> told.size() == 1);
         assertThat(told.getFirst().alert().text())
-                .contains("Patroni lets nobody write to orders meanwhile");
+                .contains("Meanwhile Patroni blocks all writes to orders");
     }
 
     /** The coordinators keep running, and store alerts for a cluster whose file etcd has lost. */
