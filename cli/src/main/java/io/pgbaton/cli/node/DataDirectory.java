@@ -190,8 +190,8 @@ final class DataDirectory {
     }
 
     /**
-     * Deletes the data directory, and the working directories and saved data that earlier runs left
-     * next to it, except those of {@link #keptOf}.
+     * Deletes the data directory, the working directories next to it, and {@link #before}. The
+     * copies that {@link #keptOf} and {@link #keepEarlier} name are not deleted.
      */
     void remove() {
         requireStopped();
