@@ -57,7 +57,8 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--to",
             paramLabel = "FOLDER",
-            description = "Restore a copy into this directory, which must be empty or not exist.")
+            description =
+                    "Restore a copy into this directory, which must be empty, missing, or an earlier copy.")
     private @Nullable Path to;
 
     @Option(
