@@ -4,7 +4,7 @@ version: 0.1.0
 readme: README.md
 authors:
   - the developers of pgbaton
-description: PostgreSQL with failover, connection pools and their services, on Debian servers
+description: Installs PostgreSQL with automatic failover, connection pools and pgbaton's services on Debian servers
 license:
   - Apache-2.0
 tags: [database, postgresql, linux]

@@ -2,7 +2,7 @@
 rule_files: [pgbaton.rules.yml]
 evaluation_interval: 15s
 tests:
-  - name: a cluster as it was declared is silent
+  - name: a healthy cluster fires no alert
     interval: 15s
     input_series:
       - { series: 'pgbaton_store_answers{instance="a"}', values: 1x60 }
@@ -14,7 +14,7 @@ tests:
     promql_expr_test:
       - { expr: 'count(ALERTS) or vector(0)', eval_time: 14m, exp_samples: [{ labels: '{}', value: 0 }] }
 
-  - name: one gateway that was restarted hides nothing and invents nothing
+  - name: one restarted gateway causes no false alert
     interval: 15s
     input_series:
       - { series: 'pgbaton_store_answers{instance="a"}', values: 1x60 }
@@ -24,7 +24,7 @@ tests:
       - { alertname: PgbatonStoreAway, eval_time: 10m, exp_alerts: [] }
       - { alertname: PgbatonNotWritable, eval_time: 10m, exp_alerts: [] }
 
-  - name: what is wrong
+  - name: each problem of a cluster fires its alert
     interval: 15s
     input_series:
       - { series: 'pgbaton_store_answers', values: 1x60 }
@@ -42,7 +42,7 @@ tests:
           - exp_labels: { cluster: orders, alert: disk-full, subject: pg1, severity: critical }
             exp_annotations:
               summary: "orders: disk-full (pg1)"
-              description: pgbaton status names the cause and what to do.
+              description: pgbaton has raised this alert. Run "pgbaton status" to see the cause and the recommended action.
               runbook_url: https://pgbaton.example.org/docs/refusals.md#disk-full
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
@@ -55,7 +55,7 @@ tests:
           - { labels: '{alertname="PgbatonNobodyDecides"}', value: 1 }
           - { labels: '{alertname="PgbatonStandbyBehind"}', value: 1 }
 
-  - name: what pgbaton cannot tell any more
+  - name: an etcd outage and a missing gateway fire their alerts
     interval: 15s
     input_series:
       - { series: 'pgbaton_store_answers', values: 0x20 _x40 }
@@ -67,7 +67,7 @@ tests:
         eval_time: 14m
         exp_samples: [{ labels: '{alertname="PgbatonUnseen"}', value: 1 }]
 
-  - name: a backup from five minutes less than eight days ago
+  - name: the backup alert fires once the newest backup is eight days old
     interval: 15s
     input_series:
       - { series: 'pgbaton_backup_ended_timestamp_seconds{cluster="orders",kind="backup",done="true"}', values: -690900x60 }

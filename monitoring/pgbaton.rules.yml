@@ -8,7 +8,7 @@ groups:
         expr: max by (cluster, alert, subject, severity) (pgbaton_alert) > 0
         annotations:
           summary: "{{ $labels.cluster }}: {{ $labels.alert }} ({{ $labels.subject }})"
-          description: pgbaton status names the cause and what to do.
+          description: pgbaton has raised this alert. Run "pgbaton status" to see the cause and the recommended action.
           runbook_url: '{{ with query "pgbaton_page" }}{{ . | first | label "address" }}/{{ end }}docs/refusals.md#{{ $labels.alert }}'
 
       - alert: PgbatonNotWritable
@@ -17,15 +17,15 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Clients of {{ $labels.cluster }} have not been able to write for 30 s
-          description: pgbaton status begins with the reason.
+          description: Run "pgbaton status". Its output begins with the reason why the cluster does not accept writes.
           runbook_url: '{{ with query "pgbaton_page" }}{{ . | first | label "address" }}/{{ end }}docs/refusals.md'
 
       - alert: PgbatonFailedOver
         expr: max by (cluster) (changes(pgbaton_cluster_epoch[15m])) > 0
         labels: { severity: info }
         annotations:
-          summary: The write role of {{ $labels.cluster }} has moved, or was renewed
-          description: pgbaton history tells when and why.
+          summary: Cluster {{ $labels.cluster }} had a failover or switchover, or its primary was re-adopted in a new epoch
+          description: The cluster's epoch changed in the last 15 minutes. Run "pgbaton history" to see when and why.
           runbook_url: '{{ with query "pgbaton_page" }}{{ . | first | label "address" }}/{{ end }}docs/failover.md'
 
       - alert: PgbatonFailoverNotPossible
@@ -33,8 +33,8 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: If the primary of {{ $labels.cluster }} is lost now, nobody takes over by itself
-          description: pgbaton status says why.
+          summary: Automatic failover would not work if the primary of {{ $labels.cluster }} failed now
+          description: No standby can be promoted, or a standby that might be promoted is not ready. Run "pgbaton status" to see why.
           runbook_url: '{{ with query "pgbaton_page" }}{{ . | first | label "address" }}/{{ end }}docs/refusals.md#no-successor'
 
       - alert: PgbatonNobodyDecides
@@ -42,8 +42,8 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: No failover-coordinator looks after {{ $labels.cluster }}
-          description: Start one.
+          summary: No failover-coordinator is managing cluster {{ $labels.cluster }}
+          description: pgbaton cannot fail over or switch over this cluster. Start a failover-coordinator.
           runbook_url: '{{ with query "pgbaton_page" }}{{ . | first | label "address" }}/{{ end }}docs/refusals.md#no-decider'
 
       - alert: PgbatonStandbyBehind
@@ -51,8 +51,8 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.node }} of {{ $labels.cluster }} is {{ $value | humanizeDuration }} behind"
-          description: Reads there are old. See its processor, its disk and the network.
+          summary: "Replication lag of standby {{ $labels.node }} in {{ $labels.cluster }} is {{ $value | humanizeDuration }}"
+          description: Queries on this standby return stale data. Check its CPU, its disk and the network.
           runbook_url: '{{ with query "pgbaton_page" }}{{ . | first | label "address" }}/{{ end }}docs/refusals.md#standby-behind'
 
       - alert: PgbatonBackupOld
@@ -60,7 +60,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The newest backup of {{ $labels.cluster }} is {{ $value | humanizeDuration }} old"
-          description: See pgbaton backup list.
+          description: No backup has succeeded for more than 8 days. Run "pgbaton backup list" to see the existing backups.
           runbook_url: '{{ with query "pgbaton_page" }}{{ . | first | label "address" }}/{{ end }}docs/backups.md#alerts'
 
       - alert: PgbatonStoreAway
@@ -68,8 +68,8 @@ groups:
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: etcd does not answer, so a primary that dies is not replaced
-          description: Start etcd's members.
+          summary: etcd is unreachable, so there is no failover if a primary fails
+          description: No pgbaton gateway gets a response from etcd. Start the etcd members that are down.
           runbook_url: '{{ with query "pgbaton_page" }}{{ . | first | label "address" }}/{{ end }}docs/refusals.md#etcd-away'
 
       - alert: PgbatonUnseen
@@ -77,6 +77,6 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: Prometheus reaches no gateway of pgbaton, so nothing of this is known
-          description: Start one, or correct the scrape configuration.
+          summary: Prometheus cannot scrape any pgbaton gateway, so the state of the clusters is unknown
+          description: Start a gateway, or correct the Prometheus scrape configuration.
           runbook_url: '{{ with query "pgbaton_page" }}{{ . | first | label "address" }}/{{ end }}docs/monitoring.md'

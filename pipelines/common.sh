@@ -24,7 +24,7 @@ need() {
 # read_settings ENVIRONMENT: reads the NAME=VALUE lines of the environment's file, without evaluating them as shell code.
 read_settings() {
     local line name
-    [[ $# == 1 && $1 =~ ^[a-z0-9-]+$ ]] || die "name one environment, as in: $0 staging"
+    [[ $# == 1 && $1 =~ ^[a-z0-9-]+$ ]] || die "specify exactly one environment, for example: $0 staging"
     environment=$1 settings=$scripts/$1.env
     [[ -r $settings ]] || die "there is no environment $1: $settings is missing"
     CLUSTER_FILE='' OVERLAY='' PATIENCE=10m MAX_GAP='' MAX_FAILED=''
@@ -33,14 +33,14 @@ read_settings() {
         if [[ $line =~ ^(CLUSTER_FILE|OVERLAY|PATIENCE|MAX_GAP|MAX_FAILED|PGBATON_[A-Z_]+)= ]]; then
             export "$name=${line#*=}"
         elif [[ -n $line && $line != '#'* ]]; then
-            die "$settings: '$name' is no setting; write NAME=VALUE, with a name of pgbaton's docs/pipelines.md"
+            die "$settings: '$name' is not a known setting; write NAME=VALUE, with a name listed in pgbaton's docs/pipelines.md"
         fi
     done <"$settings"
     [[ ${CLUSTER_FILE:+1}${OVERLAY:+1} == 1 ]] || die "$settings: set either CLUSTER_FILE, for servers, or OVERLAY, for Kubernetes"
     # Accept only durations that both pgbaton and kubectl can parse. Zero is rejected, because kubectl would wait forever.
-    [[ $PATIENCE =~ ^[1-9][0-9]*[smh]$ ]] || die "$settings: PATIENCE=$PATIENCE is no time such as 90s or 10m"
+    [[ $PATIENCE =~ ^[1-9][0-9]*[smh]$ ]] || die "$settings: PATIENCE=$PATIENCE is not a valid duration; use a value above zero, such as 90s or 10m"
     # Without PGBATON_ETCD, the pgbaton command would use its default etcd address.
-    [[ -n $OVERLAY || -n ${PGBATON_ETCD-} ]] || die "$settings: say in PGBATON_ETCD where the cluster's etcd is"
+    [[ -n $OVERLAY || -n ${PGBATON_ETCD-} ]] || die "$settings: set PGBATON_ETCD to the cluster's etcd endpoints"
 }
 
 # Validates the cluster file offline, writes the report to $work/checked, and sets $cluster to the cluster's name.
@@ -49,7 +49,7 @@ read_cluster_file() {
     [[ -z $OVERLAY ]] || build_overlay
     pgbaton apply --file "$CLUSTER_FILE" --offline >"$work/checked"
     cluster=$(sed -n 's/^cluster \([^ ]*\) reads;.*/\1/p' "$work/checked")
-    [[ $cluster =~ ^[^[:space:]]+$ ]] || die "$CLUSTER_FILE must declare one cluster, neither more nor less"
+    [[ $cluster =~ ^[^[:space:]]+$ ]] || die "$CLUSTER_FILE must declare exactly one cluster"
 }
 
 # Builds the overlay into $work/objects.yaml, and generates the cluster file as the coordinators' init container will. kustomize prints each
@@ -63,15 +63,15 @@ build_overlay() {
         kubectl kustomize "$OVERLAY" >"$objects"
     fi
     namespace=$(sed -n 's/^  namespace: //p' "$objects" | sort -u)
-    [[ $namespace =~ ^[a-z0-9-]+$ ]] || die "$OVERLAY must put its objects into one namespace"
+    [[ $namespace =~ ^[a-z0-9-]+$ ]] || die "$OVERLAY must put all its objects in a single namespace"
     awk '/^ ? ? ?[^ ]/ { inside = /^  cluster\.yaml: \|-?$/; next } inside { print substr($0, 5) }' "$objects" >"$work/template"
-    [[ -s $work/template ]] || die "$OVERLAY has no ConfigMap with a cluster.yaml in plain lines; remove tabs, and blanks at the ends of lines"
+    [[ -s $work/template ]] || die "$OVERLAY has no ConfigMap whose cluster.yaml kustomize prints as a literal block; remove tabs and trailing spaces from that file"
     mapfile -t variables < <(awk '
         /^        - pgbaton-declare$/ { inside = 1 }
         /^        name: declare$/ { inside = 0 }
         inside && $2 == "name:" { name = $3 }
         inside && $1 == "value:" && name ~ /^(POSTGRES|PGBOUNCER|DATABASE|PGBATON_PLAIN)$/ { gsub(/"/, "", $2); print name "=" $2 }' "$objects")
-    ((${#variables[@]} > 0)) || die "$OVERLAY has no init container 'declare', so nothing would declare its cluster"
+    ((${#variables[@]} > 0)) || die "$OVERLAY has no init container 'declare', so its cluster file would never be applied"
     CLUSTER_FILE=$work/cluster.yaml
     env "${variables[@]}" bash k8s/images/pgbaton-cluster-file "$work/template" >"$CLUSTER_FILE"
 }

@@ -85,7 +85,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
-      - name: A reviewer has approved this push
+      - name: Verify that a reviewer has approved this push
         if: github.event_name != 'workflow_dispatch'
         env:
           TOKEN: ${{ github.token }}

@@ -6,7 +6,7 @@
   gather_facts: false
   become: true
   tasks:
-    - name: Find out which unit asks pgbaton
+    - name: Find the systemd drop-ins that run pgbaton before PostgreSQL starts
       ansible.builtin.find:
         paths: /etc/systemd/system
         patterns: pgbaton.conf
@@ -14,7 +14,7 @@
         contains: ".*node prepare.*"
       register: remove_units
 
-    - name: Let PostgreSQL start without asking
+    - name: Remove the drop-ins so that PostgreSQL starts without pgbaton
       ansible.builtin.file:
         path: "{{ item.path }}"
         state: absent
@@ -22,25 +22,25 @@
       loop_control:
         label: "{{ item.path }}"
 
-    - name: Have systemd read that
+    - name: Reload the systemd configuration
       ansible.builtin.systemd_service:
         daemon_reload: true
       changed_when: false
 
     # An enabled watchdog is left running, like keepalived, because clients connect to its shared address.
-    - name: Take pgpool-II's watchdog away, unless the variables ask for it
+    - name: Remove the pgpool-II watchdog unless pgbaton_pgpool_watchdog is set
       ansible.builtin.include_role:
         name: pgbaton.cluster.watchdog
         tasks_from: absent
       when: not pgbaton_pgpool_watchdog | default(false) | bool
 
-    - name: Remove the packages
+    - name: Remove the pgbaton packages
       ansible.builtin.apt:
         name: [pgbaton-kafka, pgbaton-services, pgbaton]
         state: absent
 
     # The certificates are kept, because PostgreSQL, PgBouncer and etcd still use them.
-    - name: Remove what is left
+    - name: Remove pgbaton's configuration, passwords and state
       ansible.builtin.file:
         path: "{{ item }}"
         state: absent
@@ -54,22 +54,22 @@
         - /etc/apt/sources.list.d/pgbaton-packages.list
         - /var/cache/pgbaton-packages
 
-    - name: Look for a daemon of repmgr that pgbaton has silenced
+    - name: Find masked repmgr services
       ansible.builtin.command:
         argv: [systemctl, list-unit-files, --state=masked, --plain, --no-legend, repmgr*.service]
       register: remove_repmgr
       changed_when: false
       failed_when: false
 
-    - name: Let it be started again
+    - name: Unmask the repmgr services so that they can be started again
       ansible.builtin.systemd_service:
         name: "{{ item }}"
         masked: false
       loop: "{{ remove_repmgr.stdout_lines | map('split') | map('first') }}"
 
-    - name: Say what stays
+    - name: Report that synchronous replication is still enabled
       ansible.builtin.debug:
         msg: >-
-          PostgreSQL runs on as it is, and commits go on waiting for a standby. Where you do not want that any more, run on the
+          PostgreSQL keeps running, and commits still wait for a synchronous standby. To disable synchronous replication, run this on the
           primary: alter system reset synchronous_standby_names; select pg_reload_conf()
       run_once: true

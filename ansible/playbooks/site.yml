@@ -1,6 +1,6 @@
 ---
 # Installs a cluster on the hosts of the group pgbaton, or updates its configuration.
-- name: Make a cluster
+- name: Install and configure the cluster
   hosts: pgbaton
   gather_facts: false
   become: true
@@ -30,11 +30,11 @@
       when: pgbaton_haproxy
     - role: pgbaton.cluster.monitoring
   post_tasks:
-    - name: Say where clients connect
+    - name: Print the connection string for clients
       ansible.builtin.debug:
         msg: >-
           postgresql://{{ 'USER' if pgbaton_take_over else pgbaton_owner }}:PASSWORD@{{ groups['pgbaton']
           | map('extract', hostvars, 'pgbaton_host_address') | map('regex_replace', '$', ':6432') | join(',') }}/{{ pgbaton_database }}
-          {{ 'with the users and passwords that are there' if pgbaton_take_over
-          else 'where PASSWORD is "owner" in ' ~ pgbaton_secrets_file }}
+          {{ 'with your existing users and passwords' if pgbaton_take_over
+          else 'where PASSWORD is the entry "owner" in ' ~ pgbaton_secrets_file }}
       run_once: true

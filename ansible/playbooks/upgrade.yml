@@ -6,13 +6,13 @@
   become: true
   serial: 1
   tasks:
-    - name: Bring the packages along
+    - name: Copy the new pgbaton packages to the host
       ansible.builtin.include_role:
         name: pgbaton.cluster.pgbaton
         tasks_from: packages
       when: pgbaton_packages | default('') != ''
 
-    - name: Upgrade the packages that are there
+    - name: Upgrade the installed pgbaton packages
       ansible.builtin.apt:
         name: [pgbaton, pgbaton-services, pgbaton-kafka]
         state: latest # noqa package-latest
@@ -20,7 +20,7 @@
         update_cache: true
         dpkg_options: force-confold
 
-    - name: Wait until the cluster is whole
+    - name: Wait until all standbys are streaming
       ansible.builtin.include_role:
         name: pgbaton.cluster.upgrade
         tasks_from: ready
@@ -33,7 +33,7 @@
   roles:
     - role: pgbaton.cluster.upgrade
 
-- name: Upgrade PostgreSQL on the old primary
+- name: Switch over and upgrade PostgreSQL on the former primary
   hosts: pgbaton
   gather_facts: false
   become: true

@@ -102,9 +102,9 @@ should_unpack_no_command_with_another_checksum() {
     # Given
     name_command
     # When, then
-    refuses 'nothing is unpacked' env "COMMAND_SHA256=$(printf %064d 0)" "$here/pipelines/get-command"
+    refuses 'the archive was not unpacked' env "COMMAND_SHA256=$(printf %064d 0)" "$here/pipelines/get-command"
     refuses 'set COMMAND_SHA256' env COMMAND_SHA256= "$here/pipelines/get-command"
-    refuses 'could not be fetched' env "COMMAND_URL=file://$PWD/missing" "$here/pipelines/get-command"
+    refuses 'could not be downloaded' env "COMMAND_URL=file://$PWD/missing" "$here/pipelines/get-command"
     [[ ! -e .pgbaton ]]
 }
 
@@ -136,13 +136,13 @@ should_refuse_settings_that_say_too_little_or_too_much() {
     # When, then
     refuses 'set either CLUSTER_FILE' pipelines/check both
     refuses 'PGBATON_ETCD' pipelines/check nowhere
-    refuses "'MAX_GAPS' is no setting" pipelines/check typo
-    refuses 'is no time' pipelines/check endless
+    refuses "'MAX_GAPS' is not a known setting" pipelines/check typo
+    refuses 'is not a valid duration' pipelines/check endless
     refuses 'there is no environment testing' pipelines/check testing
 }
 
 should_make_no_switchover_in_an_environment_without_limits() {
-    refuses 'none was made' "$here/pipelines/measure" production
+    refuses 'no switchover was performed' "$here/pipelines/measure" production
 }
 
 should_hand_a_secret_to_the_command_as_a_file_and_remove_it() {

@@ -1,9 +1,9 @@
 ---
 argument_specs:
   main:
-    short_description: An address that is always on a host whose PgBouncer answers
+    short_description: Keep a virtual IP address on a host whose PgBouncer responds, using keepalived
     options:
       address_router_id:
-        description: Tells this cluster's announcements from others in the same network; 1 to 255.
+        description: The VRRP router ID, from 1 to 255, which distinguishes this cluster's advertisements from others in the same network.
         type: int
         default: 77

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: An address that is always on a host whose PgBouncer answers
+  description: Keep a virtual IP address on a host whose PgBouncer responds, using keepalived
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

@@ -4,19 +4,19 @@
     name: keepalived
     install_recommends: false
 
-- name: Say when a host is fit for the address
+- name: Install the PgBouncer health check script for keepalived
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
     written_path: /etc/keepalived/pgbaton-pool
     written_text: |
       #!/bin/sh
-      # Written by Ansible. Asks PgBouncer itself and no database: those wait while the write role moves.
+      # Written by Ansible. Checks PgBouncer's admin console, because queries to a database wait during a failover or switchover.
       PGPASSFILE=/var/lib/postgresql/.pgpass exec psql --no-psqlrc --quiet --output=/dev/null --command='show version' \
           'host=127.0.0.1 port=6432 user=pgbaton_pool dbname=pgbouncer connect_timeout=2'
     written_mode: "0755"
 
-- name: Ask which interface the host's own address is on
+- name: Find the network interface of the host's address
   ansible.builtin.command:
     argv: [ip, -json, -4, address, show, to, "{{ pgbaton_host_address }}"]
   register: address_interfaces

@@ -1,5 +1,5 @@
 ---
 argument_specs:
   main:
-    short_description: pgBackRest, and a repository that all hosts reach
+    short_description: Set up pgBackRest with a backup repository that all hosts can reach
     options: {}

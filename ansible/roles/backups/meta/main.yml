@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: pgBackRest, and a repository that all hosts reach
+  description: Set up pgBackRest with a backup repository that all hosts can reach
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

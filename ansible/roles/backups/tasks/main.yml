@@ -14,25 +14,25 @@
     written_mode: "0640"
     written_notify: Restart pgBackRest
 
-- name: Make the folder of what the scheduler's unit is given besides
+- name: Create the systemd drop-in directory for the backup-scheduler
   ansible.builtin.file:
     path: /etc/systemd/system/pgbaton@backup-scheduler.service.d
     state: directory
     mode: "0755"
 
-- name: Let the scheduler reach this host
+- name: Start the pgBackRest TLS server for the backup-scheduler
   ansible.builtin.systemd_service:
     name: pgbackrest.service
     enabled: true
     state: started
 
 # The backup-scheduler's systemd unit may write only to the directories in its ReadWritePaths.
-- name: Let the scheduler write into a repository that is a folder
+- name: Allow the backup-scheduler to write to the repository directory
   ansible.builtin.copy:
     dest: /etc/systemd/system/pgbaton@backup-scheduler.service.d/repository.conf
     content: "# Written by Ansible.\n[Service]\nReadWritePaths=-{{ pgbaton_backups['repo1-path'] }}\n"
     mode: "0644"
   when: "'repo1-path' in pgbaton_backups"
 
-- name: Bring pgBackRest up to date
+- name: Restart pgBackRest if its configuration changed
   ansible.builtin.meta: flush_handlers

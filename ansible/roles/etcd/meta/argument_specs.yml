@@ -1,11 +1,11 @@
 ---
 argument_specs:
   main:
-    short_description: An etcd member on each of three hosts
+    short_description: Run an etcd member on each host in pgbaton_etcd_hosts
     options:
       etcd_heartbeat:
         description: >-
-          Milliseconds between two heartbeats; an election takes ten times as long. A little more than the longest round
-          trip between the hosts.
+          etcd's heartbeat interval in milliseconds. The election timeout is ten times as long. Set it slightly above the longest
+          round-trip time between the hosts.
         type: int
         default: 50

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: An etcd member on each host
+  description: Run an etcd member on each host in pgbaton_etcd_hosts
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

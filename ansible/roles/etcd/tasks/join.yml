@@ -1,12 +1,12 @@
 ---
 # Replaces the etcd member of a lost host. The remaining members still list the old member, so remove it and add this host instead.
-- name: Ask for the members
+- name: List the etcd members
   ansible.builtin.command:
     argv: [sh, -ec, "{{ etcd_client }} --endpoints={{ etcd_others }} member list"]
   register: etcd_members
   changed_when: false
 
-- name: Take the new member in the place of the old one
+- name: Remove the lost etcd member and add this host
   ansible.builtin.command:
     argv:
       - sh
@@ -19,13 +19,13 @@
   changed_when: true
 
 # The drop-in is under /run and lasts until the next boot. Once a member has data, it ignores ETCD_INITIAL_CLUSTER_STATE.
-- name: Make the folder of what holds for its first start
+- name: Create the runtime drop-in directory for etcd's first start
   ansible.builtin.file:
     path: /run/systemd/system/etcd.service.d
     state: directory
     mode: "0755"
 
-- name: Have it join those that are there
+- name: Configure etcd to join the existing cluster
   ansible.builtin.copy:
     dest: /run/systemd/system/etcd.service.d/join.conf
     content: |

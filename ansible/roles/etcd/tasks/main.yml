@@ -8,7 +8,7 @@
     written_text: "{{ lookup('ansible.builtin.template', 'etcd.j2') }}"
     written_notify: Restart etcd
 
-- name: Let it read the host's certificate
+- name: Allow etcd to read the host's TLS key
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -20,17 +20,17 @@
     written_notify: Restart etcd
   when: pgbaton_tls
 
-- name: Look for the member's data
+- name: Check whether the etcd member has data
   ansible.builtin.stat:
     path: "/var/lib/etcd/{{ pgbaton_cluster }}/member"
   register: etcd_data
 
-- name: Install etcd's client
+- name: Install the etcd client
   ansible.builtin.apt:
     name: etcd-client
     install_recommends: false
 
-- name: Replace a member that was lost with its host
+- name: Replace the etcd member of a lost host
   ansible.builtin.include_tasks: join.yml
   vars:
     etcd_known: "{{ pgbaton_etcd_hosts | map('extract', hostvars) | selectattr('etcd_data', 'defined') }}"
@@ -53,10 +53,10 @@
     enabled: true
     state: started
 
-- name: Bring etcd up to date
+- name: Restart etcd if its configuration changed
   ansible.builtin.meta: flush_handlers
 
-- name: Wait for etcd
+- name: Wait until etcd is healthy
   ansible.builtin.command:
     argv: [sh, -ec, "{{ etcd_client }} --endpoints={{ etcd_scheme }}://{{ pgbaton_host_address }}:2379 endpoint health"]
   register: etcd_health

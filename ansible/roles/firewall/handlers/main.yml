@@ -1,5 +1,5 @@
 ---
-- name: Load the rules
+- name: Reload the firewall rules
   ansible.builtin.systemd_service:
     name: pgbaton-firewall.service
     state: reloaded

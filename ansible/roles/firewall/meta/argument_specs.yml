@@ -1,10 +1,10 @@
 ---
 argument_specs:
   main:
-    short_description: Keeps strangers from the parts that only the hosts need
+    short_description: Restrict the internal ports to the hosts of the cluster, using nftables
     options:
       firewall_friends:
-        description: Further addresses that may reach etcd and pgbaton's services, those of monitoring for example.
+        description: Additional addresses that may reach etcd, Kafka and pgbaton's services, such as a monitoring server.
         type: list
         elements: str
         default: []

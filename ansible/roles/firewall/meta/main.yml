@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: Keeps strangers from the parts that only the hosts need
+  description: Restrict the internal ports to the hosts of the cluster, using nftables
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

@@ -5,31 +5,31 @@
     install_recommends: false
 
 # A host name may resolve to an IPv6 address, so the firewall must allow those addresses too.
-- name: Ask for the host's IPv6 addresses
+- name: List the host's IPv6 addresses
   ansible.builtin.command:
     argv: [sh, -c, "ip -6 -oneline address show scope global -temporary | sed -E 's,.* inet6 ([^/]+)/.*,\\1,'"]
   register: firewall_ipv6
   changed_when: false
   check_mode: false
 
-- name: Write the rules
+- name: Write the firewall rules
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
     written_path: /etc/nftables-pgbaton.nft
     written_text: "{{ lookup('ansible.builtin.template', 'pgbaton.nft.j2') }}"
     written_check: /usr/sbin/nft --check --file
-    written_notify: Load the rules
+    written_notify: Reload the firewall rules
 
-- name: Write the unit that loads them
+- name: Write the systemd unit that loads the firewall rules
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
     written_path: /etc/systemd/system/pgbaton-firewall.service
     written_text: |
-      # Written by Ansible. A table of its own: other rules stay as they are.
+      # Written by Ansible. The rules are in a separate nftables table, so other rules are not affected.
       [Unit]
-      Description=Firewall of pgbaton's parts
+      Description=Firewall rules for pgbaton's internal ports
       Before=network-pre.target
       Wants=network-pre.target
       After=nftables.service
@@ -44,7 +44,7 @@
       [Install]
       WantedBy=multi-user.target
 
-- name: Load them at each boot
+- name: Enable and start the firewall unit
   ansible.builtin.systemd_service:
     name: pgbaton-firewall.service
     enabled: true

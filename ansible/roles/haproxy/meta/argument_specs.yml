@@ -1,5 +1,5 @@
 ---
 argument_specs:
   main:
-    short_description: A HAProxy on each host, for writes and for reads
+    short_description: Run HAProxy on each host, with a read-write and a read-only endpoint
     options: {}

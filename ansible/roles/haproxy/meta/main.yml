@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: A HAProxy on each host, for writes and for reads
+  description: Run HAProxy on each host, with a read-write and a read-only endpoint
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

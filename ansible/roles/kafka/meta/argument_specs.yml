@@ -1,5 +1,5 @@
 ---
 argument_specs:
   main:
-    short_description: A Kafka broker for pgbaton's events
+    short_description: Run a Kafka broker for pgbaton's events
     options: {}

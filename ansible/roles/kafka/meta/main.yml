@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: A Kafka broker for pgbaton's events
+  description: Run a Kafka broker for pgbaton's events
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

@@ -4,7 +4,7 @@
     name: pgbaton-kafka
     install_recommends: false
 
-- name: Let it read the host's certificate
+- name: Allow Kafka to read the host's TLS key
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -28,5 +28,5 @@
     state: started
     daemon_reload: true
 
-- name: Bring Kafka up to date
+- name: Restart Kafka if its configuration changed
   ansible.builtin.meta: flush_handlers

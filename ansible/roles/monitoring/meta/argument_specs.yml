@@ -1,11 +1,11 @@
 ---
 argument_specs:
   main:
-    short_description: What monitoring needs to know of the hosts
+    short_description: Write the Prometheus scrape targets, and optionally install a monitoring agent
     options:
       monitoring_targets:
-        description: The file of targets for Prometheus, on the machine that runs the playbook.
+        description: The file on the Ansible control node to which the Prometheus scrape targets are written.
         type: path
       monitoring_agent:
-        description: A file of tasks of your own that is run on each host, to install Zabbix's agent for example.
+        description: Your own task file to run on each host, for example to install the Zabbix agent.
         type: path

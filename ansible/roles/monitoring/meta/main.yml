@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: What monitoring needs to know of the hosts
+  description: Write the Prometheus scrape targets, and optionally install a monitoring agent
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

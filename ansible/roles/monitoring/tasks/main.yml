@@ -1,5 +1,5 @@
 ---
-- name: Write the targets for Prometheus
+- name: Write the scrape targets for Prometheus
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
     apply: { delegate_to: localhost, become: false, run_once: true }
@@ -12,6 +12,6 @@
     written_kept: "{{ inventory_dir }}/.pgbaton-written"
   run_once: true
 
-- name: Install an agent of your own
+- name: Run the custom tasks in monitoring_agent
   ansible.builtin.include_tasks: "{{ monitoring_agent }}"
   when: monitoring_agent != ''

@@ -1,5 +1,5 @@
 ---
 argument_specs:
   main:
-    short_description: PostgreSQL that Patroni runs
+    short_description: Install PostgreSQL managed by Patroni
     options: {}

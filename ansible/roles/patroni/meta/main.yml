@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: PostgreSQL that Patroni runs
+  description: Install PostgreSQL managed by Patroni
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

@@ -29,7 +29,7 @@
     state: started
 
 # Patroni initializes the database on the first node, and the other nodes clone it.
-- name: Wait for its server
+- name: Wait until Patroni has started PostgreSQL
   ansible.builtin.command:
     argv: [psql, --no-psqlrc, --command, select 1]
   become: true
@@ -41,12 +41,12 @@
   changed_when: false
   when: not ansible_check_mode
 
-- name: Make roles and database
+- name: Set up the roles and the database
   ansible.builtin.include_role:
     name: pgbaton.cluster.postgres
     tasks_from: roles
 
-- name: Wait until the standbys have them
+- name: Wait until the roles and grants have replicated to the standbys
   ansible.builtin.command:
     argv: [psql, --no-psqlrc, --set=ON_ERROR_STOP=1, --command, "select 'pgbaton'::regnamespace"]
   become: true
@@ -58,5 +58,5 @@
   changed_when: false
   when: not ansible_check_mode
 
-- name: Bring Patroni up to date
+- name: Reload Patroni if its configuration changed
   ansible.builtin.meta: flush_handlers

@@ -1,16 +1,16 @@
 ---
 argument_specs:
   main:
-    short_description: Secrets, packages and settings that the other roles build on
+    short_description: Set up the secrets, packages and settings that the other roles depend on
     options:
       pgbaton_cluster:
-        description: The cluster's name. It cannot change later.
+        description: The cluster's name. It cannot be changed later.
         type: str
         default: main
       pgbaton_engine:
         description: >-
-          Who promotes. C(streaming) is pgbaton itself; with C(patroni) Patroni does, and pgbaton leads the pools. It cannot
-          change later.
+          The software that performs failovers. With C(streaming), pgbaton does. With C(patroni), Patroni does, and pgbaton only
+          manages the connection pools. This setting cannot be changed later.
         type: str
         choices: [streaming, patroni]
         default: streaming
@@ -19,100 +19,101 @@ argument_specs:
         type: str
         default: "17"
       pgbaton_database:
-        description: The database that clients find behind the pools.
+        description: The application's database, which clients reach through the connection pools.
         type: str
         default: app
       pgbaton_databases:
-        description: All databases that clients find behind the pools.
+        description: All databases that clients can reach through the connection pools. The default is only C(pgbaton_database).
         type: list
         elements: str
       pgbaton_owner:
-        description: The role that owns it, and that clients log in with.
+        description: The role that owns C(pgbaton_database), and that clients log in as.
         type: str
         default: app
       pgbaton_secrets_file:
         description: >-
-          Where the passwords are kept, on the machine that runs the playbook. It is made once; with a vault password
-          in E(ANSIBLE_VAULT_PASSWORD_FILE) it is encrypted.
+          The file on the Ansible control node that stores the passwords. The first run creates it, and encrypts it if
+          E(ANSIBLE_VAULT_PASSWORD_FILE) names a vault password file.
         type: path
       pgbaton_apt_sources:
-        description: Lines for apt's list of sources, for hosts without internet. Empty leaves the hosts' own as they are.
+        description: Additional apt source lines, for hosts without internet access. If empty, the hosts' apt sources are not changed.
         type: list
         elements: str
         default: []
       pgbaton_packages:
         description: >-
-          A folder of the machine that runs the playbook, as C(./pgbaton packages) has made it. Its packages are copied to the hosts.
-          Empty where apt on the hosts finds pgbaton's packages by itself.
+          The directory on the Ansible control node that C(./pgbaton packages) created. Its packages are copied to the hosts.
+          Leave it empty if the hosts' apt sources already provide pgbaton's packages.
         type: str
         default: ""
       pgbaton_clients:
-        description: Addresses that may connect to PostgreSQL, as pg_hba.conf has them.
+        description: The addresses that may connect directly to PostgreSQL, in the syntax of pg_hba.conf.
         type: list
         elements: str
         default: [samenet]
       pgbaton_take_over:
         description: >-
-          Whether the hosts have a cluster that streams already. Its databases, roles, passwords and settings stay as they are;
-          repmgr's daemon is stopped for good.
+          Whether to adopt a streaming replication cluster that already runs on the hosts. Its databases, roles, passwords and
+          settings are kept. The repmgr daemon is stopped and disabled.
         type: bool
         default: false
       pgbaton_tls:
         description: >-
-          Whether all parts speak TLS, with certificates of an authority of the cluster's own. Clients may, too.
+          Whether all components use TLS, with certificates from the cluster's own certificate authority (CA). TLS is optional
+          for clients.
         type: bool
         default: true
       pgbaton_etcd_hosts:
-        description: The hosts that have a member of etcd. A host among them may be replaced by another of its name.
+        description: The hosts that run an etcd member. A lost host can be replaced by a new one with the same inventory name.
         type: list
         elements: str
       pgbaton_kafka_hosts:
-        description: The hosts that have a Kafka broker, one or three. Empty for none; failover works without.
+        description: The hosts that run a Kafka broker, one or three. The list may be empty, because failover works without Kafka.
         type: list
         elements: str
       pgbaton_shared_address:
         description: >-
-          An address, as 10.0.0.10/24, that is always on a host whose PgBouncer answers. All hosts must lie in its network.
+          A virtual IP address, such as 10.0.0.10/24, that is kept on a host whose PgBouncer responds. All hosts must be in its subnet.
         type: str
         default: ""
       pgbaton_pgpool:
         description: >-
-          Whether each PgBouncer leads to a pgpool-II on its host, which spreads reads over the standbys. The owner alone
-          can log in through it.
+          Whether each PgBouncer routes to a pgpool-II on the same host, which load-balances reads across the standbys. Only
+          C(pgbaton_owner) can log in through pgpool-II.
         type: bool
         default: false
       pgbaton_pgpool_watchdog:
         description: >-
-          Whether the pgpool-II of all hosts watch each other, and their leader has C(pgbaton_shared_address) in place of
-          keepalived. It needs that address, C(pgbaton_pgpool), and three hosts or more.
+          Whether to enable pgpool-II's watchdog, whose leader then holds C(pgbaton_shared_address) instead of keepalived.
+          Requires that address, C(pgbaton_pgpool), and three or more hosts.
         type: bool
         default: false
       pgbaton_haproxy:
         description: >-
-          Whether a HAProxy on each host leads clients to PgBouncers that answer, at port 5000, and to standbys that keep
-          up, at port 5001.
+          Whether to run HAProxy on each host. Port 5000 routes to the PgBouncers that respond, and port 5001 to the standbys
+          that are within the replication lag limit.
         type: bool
         default: false
       pgbaton_reads:
         description: >-
-          Which nodes serve reads at port 5001, as C(spec.reads) of the cluster file, for example C({maxLag: 5s, whenNone:
-          primary}).
+          Which nodes serve reads on HAProxy's port 5001, in the format of C(spec.reads) in the cluster file, for example
+          C({maxLag: 5s, whenNone: primary}).
         type: dict
         default: {}
       pgbaton_backups:
         description: >-
-          Where pgBackRest's repository is, as its configuration has it, for example C({repo1-path: /mnt/backups}). All hosts
-          must reach it. Empty for no backups.
+          The pgBackRest options that define the backup repository, for example C({repo1-path: /mnt/backups}). All hosts must
+          be able to reach the repository. If empty, no backups are taken.
         type: dict
         default: {}
       pgbaton_backups_schedule:
-        description: When a backup is due, as cron has it.
+        description: The backup schedule, as a cron expression.
         type: str
         default: 0 2 * * *
       region:
-        description: Where the host is.
+        description: The region in which the host is located.
         type: str
         default: default
       pgbaton_address:
-        description: The address at which the other hosts reach this one, where it is not C(ansible_host).
+        description: The address at which the other hosts reach this one, if it differs from C(ansible_host).
         type: str

@@ -1,23 +1,23 @@
 ---
 # Each host generates its own private key, which never leaves it. The Ansible control node signs the certificate.
-- name: Install what encryption needs
+- name: Install the packages needed for TLS
   ansible.builtin.apt:
     name: [openssl, ssl-cert]
     install_recommends: false
 
-- name: Make the folder of certificates
+- name: Create the certificate directory
   ansible.builtin.file:
     path: "{{ pgbaton_certificates }}"
     state: directory
     mode: "0755"
 
-- name: Write the authority's certificate
+- name: Install the CA certificate
   ansible.builtin.copy:
     dest: "{{ pgbaton_certificates }}/authority.crt"
     content: "{{ pgbaton_secrets.authority | regex_search('-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----') }}\n"
     mode: "0644"
 
-- name: Look whether the host's certificate is good for another month
+- name: Check whether the host's certificate is valid for another 30 days
   ansible.builtin.command:
     argv:
       - openssl
@@ -34,11 +34,11 @@
   failed_when: false
   check_mode: false
 
-- name: Replace the host's certificate
+- name: Create or renew the host's certificate
   when: pgbaton_certificate_good.rc != 0
   block:
     # On Debian, servers read private keys through the group ssl-cert.
-    - name: Make a key and ask for a certificate
+    - name: Generate a private key and a certificate signing request
       ansible.builtin.command:
         argv:
           - sh
@@ -51,7 +51,7 @@
       register: pgbaton_request
       changed_when: true
 
-    - name: Sign it
+    - name: Sign the host's certificate on the control node
       ansible.builtin.command:
         argv:
           - bash
@@ -71,14 +71,14 @@
       register: pgbaton_signed
       changed_when: true
 
-    - name: Write the certificate
+    - name: Install the signed certificate
       ansible.builtin.copy:
         dest: "{{ pgbaton_certificates }}/host.crt"
         content: "{{ pgbaton_signed.stdout }}\n"
         mode: "0644"
 
     # Kafka needs the key and the certificate in one file, host.pem.
-    - name: Take the new key
+    - name: Install the new private key
       ansible.builtin.command:
         argv:
           - sh

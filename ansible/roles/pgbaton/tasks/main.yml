@@ -1,11 +1,11 @@
 ---
-- name: Refuse what does not fit together
+- name: Check that pgbaton_backups is not used with Patroni
   ansible.builtin.assert:
     that: pgbaton_engine == 'streaming' or not pgbaton_backups
-    fail_msg: pgbaton takes no backups of what Patroni runs. Leave pgbaton_backups out, and keep backups of your own.
+    fail_msg: pgbaton does not back up clusters that Patroni manages. Unset pgbaton_backups, and set up your own backups.
     quiet: true
 
-- name: Refuse a watchdog that lacks something
+- name: Check the requirements of the pgpool-II watchdog
   ansible.builtin.assert:
     that: pgbaton_watchdog_lacks | length == 0
     fail_msg: pgbaton_pgpool_watchdog needs {{ pgbaton_watchdog_lacks | join(', and ') }}.
@@ -13,39 +13,39 @@
   when: pgbaton_pgpool_watchdog | bool
   run_once: true
 
-- name: Refuse names that pgbaton does not take
+- name: Check that the inventory host name is a valid node name
   ansible.builtin.assert:
     that: inventory_hostname is regex('^[A-Za-z0-9]([A-Za-z0-9._-]{0,52}[A-Za-z0-9])?$')
     fail_msg: >-
-      Call {{ inventory_hostname }} otherwise in the inventory, with at most 54 letters, digits, hyphens, dots and underscores, and put its
-      address into ansible_host.
+      {{ inventory_hostname }} is not a valid node name. Rename the host in the inventory, and put its address in ansible_host. A name has at
+      most 54 letters, digits, hyphens, dots and underscores, and begins and ends with a letter or digit.
     quiet: true
 
-- name: Let the other hosts know where this one is
+- name: Record the host's address and region as facts
   ansible.builtin.set_fact:
     pgbaton_host_address: "{{ pgbaton_address | default(ansible_host | default(inventory_hostname)) }}"
     pgbaton_host_region: "{{ region | default('default') }}"
 
-- name: Look whether pgbaton is there
+- name: Check whether pgbaton is installed
   ansible.builtin.stat:
     path: /usr/bin/pgbaton
   register: pgbaton_there
 
-- name: Say why check mode ends here
+- name: Report that check mode cannot continue without pgbaton installed
   ansible.builtin.debug:
     msg: >-
-      {{ inventory_hostname }} is reached, and its variables fit together. The rest cannot be checked before the playbook has
-      installed something here.
+      {{ inventory_hostname }} is reachable, and its variables are consistent. The remaining tasks cannot be checked until the playbook has
+      installed pgbaton on this host.
   when: ansible_check_mode and not pgbaton_there.stat.exists
 
-- name: End check mode on a bare host
+- name: End check mode on a host without pgbaton
   ansible.builtin.meta: end_host
   when: ansible_check_mode and not pgbaton_there.stat.exists
 
-- name: Make or read the secrets
+- name: Generate or load the secrets
   ansible.builtin.import_tasks: secrets.yml
 
-- name: Name the sources of packages
+- name: Configure the apt sources
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -53,11 +53,11 @@
     written_text: "{{ pgbaton_apt_sources | join('\n') }}\n"
   when: pgbaton_apt_sources | length > 0
 
-- name: Bring pgbaton's packages along
+- name: Copy the pgbaton packages to the host
   ansible.builtin.include_tasks: packages.yml
   when: pgbaton_packages != ''
 
-- name: Read the lists of packages
+- name: Update the apt cache
   ansible.builtin.apt:
     update_cache: true
   changed_when: false
@@ -68,21 +68,20 @@
     name: [pgbaton, pgbaton-services]
     install_recommends: false
 
-- name: Look whether the packages are as new as this playbook
+- name: Check whether the pgbaton packages are recent enough for this playbook
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/pgbaton@health-monitor.service.d/10-passwords.conf
   register: pgbaton_new_enough
 
-- name: Refuse older ones
+- name: Fail if the pgbaton packages are too old
   ansible.builtin.assert:
     that: pgbaton_new_enough.stat.exists or ansible_check_mode
     fail_msg: >-
-      The packages of pgbaton on {{ inventory_hostname }} are older than this playbook. Put the new ones where apt finds them, or name their
-      folder in pgbaton_packages, and run
-      pgbaton.cluster.upgrade first: it replaces them host by host.
+      The pgbaton packages on {{ inventory_hostname }} are older than this playbook. Make the new packages available to apt, or set
+      pgbaton_packages to their directory. Then run the playbook pgbaton.cluster.upgrade, which upgrades one host at a time, before this one.
     quiet: true
 
-- name: Have systemd start again what ends, however often
+- name: Configure systemd to restart failed services without a limit
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -91,11 +90,11 @@
     written_notify: Reload systemd
   loop: "{{ pgbaton_units }}"
 
-- name: Give the host a certificate
+- name: Set up the host's TLS certificate
   ansible.builtin.import_tasks: certificates.yml
 
 # Leases, timeouts and backups depend on the clock. An existing time synchronization service is kept.
-- name: Look for what keeps time
+- name: Check for a running time synchronization service
   ansible.builtin.command:
     argv: [systemctl, is-active, systemd-timesyncd, chrony, ntpsec, openntpd]
   register: pgbaton_clock
@@ -103,7 +102,7 @@
   failed_when: false
   check_mode: false
 
-- name: Keep time
+- name: Install chrony for time synchronization
   ansible.builtin.apt:
     name: chrony
     install_recommends: false

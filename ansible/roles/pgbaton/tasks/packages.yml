@@ -1,11 +1,11 @@
 ---
-- name: Make a folder for pgbaton's packages
+- name: Create the local repository directory for the pgbaton packages
   ansible.builtin.file:
     path: /var/cache/pgbaton-packages
     state: directory
     mode: "0755"
 
-- name: Copy them, and their list after them
+- name: Copy the packages and then the repository index
   ansible.builtin.copy:
     src: "{{ item }}"
     dest: /var/cache/pgbaton-packages/
@@ -14,13 +14,13 @@
   loop_control:
     label: "{{ item | basename }}"
 
-- name: Look for older ones
+- name: List the packages in the local repository
   ansible.builtin.find:
     paths: /var/cache/pgbaton-packages
     patterns: "*.deb"
   register: pgbaton_packages_there
 
-- name: Remove these
+- name: Delete outdated packages from the local repository
   ansible.builtin.file:
     path: "/var/cache/pgbaton-packages/{{ item }}"
     state: absent
@@ -28,7 +28,7 @@
     {{ pgbaton_packages_there.files | map(attribute='path') | map('basename')
     | difference(pgbaton_packages_new | map('basename')) }}
 
-- name: Let apt find them
+- name: Add the local repository to the apt sources
   ansible.builtin.copy:
     dest: /etc/apt/sources.list.d/pgbaton-packages.list
     content: |

@@ -1,5 +1,5 @@
 ---
-- name: Look for the secrets
+- name: Check whether the secrets file exists
   ansible.builtin.stat:
     path: "{{ pgbaton_secrets_file }}"
   delegate_to: localhost
@@ -7,7 +7,7 @@
   run_once: true
   register: pgbaton_secrets_found
 
-- name: Make the secrets, once
+- name: Generate the secrets file on the first run
   ansible.builtin.copy:
     dest: "{{ pgbaton_secrets_file }}"
     content: "{{ pgbaton_new_secrets if pgbaton_vault == '' else pgbaton_new_secrets | ansible.builtin.vault(lookup('ansible.builtin.file', pgbaton_vault)) }}"
@@ -21,7 +21,7 @@
   run_once: true
   no_log: true
 
-- name: Read the secrets
+- name: Load the secrets file
   ansible.builtin.include_vars:
     file: "{{ pgbaton_secrets_file }}"
   no_log: true

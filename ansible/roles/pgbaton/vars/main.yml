@@ -8,8 +8,8 @@ pgbaton_units: >-
   + (['keepalived'] if pgbaton_shared_address and not pgbaton_pgpool_watchdog | bool else []) }}
 pgbaton_watchdog_lacks: >-
   {{ ([] if pgbaton_pgpool | bool else ['pgbaton_pgpool: true'])
-  + ([] if pgbaton_shared_address is regex('^[0-9]+([.][0-9]+){3}/[0-9]+$') else ['an address in pgbaton_shared_address, written as 10.0.0.10/24'])
-  + ([] if groups['pgbaton'] | length >= 3 else ['three hosts or more in the group pgbaton, so that a majority outlives the loss of one']) }}
+  + ([] if pgbaton_shared_address is regex('^[0-9]+([.][0-9]+){3}/[0-9]+$') else ['an address in pgbaton_shared_address, such as 10.0.0.10/24'])
+  + ([] if groups['pgbaton'] | length >= 3 else ['three hosts or more in the group pgbaton, so that a majority remains if one fails']) }}
 # The command that creates the certificate authority (CA). It prints the private key, followed by the certificate.
 pgbaton_new_authority: >-
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 7300

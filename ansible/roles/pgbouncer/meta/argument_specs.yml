@@ -1,5 +1,5 @@
 ---
 argument_specs:
   main:
-    short_description: A PgBouncer on each host
+    short_description: Run PgBouncer on each host
     options: {}

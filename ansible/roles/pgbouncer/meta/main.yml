@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: A PgBouncer on each host
+  description: Run PgBouncer on each host
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

@@ -5,7 +5,7 @@
     install_recommends: false
 
 # The pool-configurator replaces its configuration fragment in this directory, and PgBouncer reads it.
-- name: Let the configurator write beside PgBouncer's settings
+- name: Create the directory for the pool-configurator's PgBouncer fragment
   ansible.builtin.file:
     path: /etc/pgbouncer/pgbaton
     state: directory
@@ -14,7 +14,7 @@
     mode: "0755"
   register: pgbouncer_folder
 
-- name: Begin with a pool that leads nowhere
+- name: Create an empty PgBouncer database list if there is none
   ansible.builtin.copy:
     dest: "/etc/pgbouncer/pgbaton/{{ inventory_hostname }}.ini"
     content: "[databases]\n"
@@ -23,7 +23,7 @@
     force: false
 
 # This query fails on a new host, where PostgreSQL is not running yet. The result from any other host is used instead.
-- name: Ask for the clients' secrets
+- name: Read the password hashes of the client roles from PostgreSQL
   ansible.builtin.command:
     argv:
       - psql
@@ -43,7 +43,7 @@
   check_mode: false
   no_log: true
 
-- name: Say who may log in
+- name: Write PgBouncer's userlist.txt
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -71,14 +71,14 @@
     written_mode: "0640"
     written_notify: "{{ 'Restart PgBouncer' if pgbouncer_folder is changed else 'Reload PgBouncer' }}"
 
-- name: Make the folder of PgBouncer's unit
+- name: Create the systemd drop-in directory for PgBouncer
   ansible.builtin.file:
     path: /etc/systemd/system/pgbouncer.service.d
     state: directory
     mode: "0755"
 
 # PostgreSQL's runtime directory does not exist yet when PgBouncer starts at boot.
-- name: Give PgBouncer a folder of its own at each start
+- name: Give PgBouncer its own runtime directory and restart policy
   ansible.builtin.copy:
     dest: /etc/systemd/system/pgbouncer.service.d/pgbaton.conf
     content: |
@@ -96,5 +96,5 @@
     enabled: true
     state: started
 
-- name: Bring PgBouncer up to date
+- name: Reload or restart PgBouncer if its configuration changed
   ansible.builtin.meta: flush_handlers

@@ -1,5 +1,5 @@
 ---
 argument_specs:
   main:
-    short_description: A pgpool-II on each host, behind its PgBouncer
+    short_description: Run pgpool-II on each host, between PgBouncer and PostgreSQL
     options: {}

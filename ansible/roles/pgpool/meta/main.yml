@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: A pgpool-II on each host, behind its PgBouncer
+  description: Run pgpool-II on each host, between PgBouncer and PostgreSQL
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

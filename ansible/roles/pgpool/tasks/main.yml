@@ -21,5 +21,5 @@
     enabled: true
     state: started
 
-- name: Bring pgpool-II up to date
+- name: Restart pgpool-II if its configuration changed
   ansible.builtin.meta: flush_handlers

@@ -1,5 +1,5 @@
 ---
 argument_specs:
   main:
-    short_description: PostgreSQL that streams from the first host to the others
+    short_description: Install PostgreSQL with streaming replication from the first host to the others
     options: {}

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: PostgreSQL that streams from the first host to the others
+  description: Install PostgreSQL with streaming replication from the first host to the others
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

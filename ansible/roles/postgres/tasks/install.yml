@@ -1,11 +1,11 @@
 ---
-- name: Install the tools for clusters
+- name: Install postgresql-common
   ansible.builtin.apt:
     name: postgresql-common
     install_recommends: false
 
 # By default, installing the package would create and start a database cluster.
-- name: Say how databases are made
+- name: Configure the defaults of pg_createcluster
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -22,12 +22,12 @@
     install_recommends: false
 
 # Upgrading the package restarts the server, which on the primary would cause a failover.
-- name: Upgrade it only when somebody asks for that
+- name: Hold the PostgreSQL package to prevent unplanned upgrades
   ansible.builtin.dpkg_selections:
     name: "postgresql-{{ pgbaton_postgres_version }}"
     selection: hold
 
-- name: Write the passwords of the standbys, and of who asks PgBouncer how it is
+- name: Write the .pgpass file for replication and the PgBouncer health check
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:

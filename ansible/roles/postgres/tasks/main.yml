@@ -2,18 +2,18 @@
 - name: Install PostgreSQL
   ansible.builtin.import_tasks: install.yml
 
-- name: Look for data
+- name: Check whether the PostgreSQL data directory is initialized
   ansible.builtin.stat:
     path: "{{ postgres_data }}/PG_VERSION"
   register: postgres_has_data
 
-- name: Look whether the server asks pgbaton before it starts
+- name: Check whether PostgreSQL's unit already runs pgbaton node prepare
   ansible.builtin.stat:
     path: "/etc/systemd/system/{{ postgres_unit }}.d/pgbaton.conf"
   register: postgres_asks
 
 # Once pgbaton manages the cluster (postgres_led), no host initializes its own database: a new host clones the current primary.
-- name: Say what is there
+- name: Determine whether pgbaton manages the cluster, and which host is the initial primary
   ansible.builtin.set_fact:
     postgres_led: >-
       {{ groups['pgbaton'] | map('extract', hostvars) | selectattr('postgres_asks', 'defined')
@@ -23,7 +23,7 @@
       | selectattr('postgres_has_data.stat.exists') | map(attribute='inventory_hostname')
       + groups['pgbaton']) | first }}
 
-- name: Make a database, or the settings of one
+- name: Run pg_createcluster, keeping the data directory only on the initial primary
   ansible.builtin.command:
     argv:
       - sh
@@ -35,7 +35,7 @@
         {% endif %}
     creates: "{{ postgres_settings }}/postgresql.conf"
 
-- name: Write PostgreSQL's settings
+- name: Write the PostgreSQL configuration
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -44,7 +44,7 @@
     written_owner: postgres
     written_notify: Reload PostgreSQL
 
-- name: Say who may connect
+- name: Write the pg_hba rules for pgbaton and for clients
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -61,7 +61,7 @@
     label: "{{ item.file }}"
 
 # Insert this before the existing lines, because PostgreSQL uses the first line that matches.
-- name: Let pgbaton connect
+- name: Include pgbaton's rules in pg_hba.conf
   ansible.builtin.blockinfile:
     path: "{{ postgres_settings }}/pg_hba.conf"
     block: include pg_hba_pgbaton.conf
@@ -69,7 +69,7 @@
     insertbefore: BOF
   notify: Reload PostgreSQL
 
-- name: Let clients connect
+- name: Include the clients' rules in pg_hba.conf
   ansible.builtin.blockinfile:
     path: "{{ postgres_settings }}/pg_hba.conf"
     block: include pg_hba_clients.conf
@@ -77,17 +77,17 @@
     insertafter: EOF
   notify: Reload PostgreSQL
 
-- name: Start the first server
+- name: Start PostgreSQL on the initial primary
   ansible.builtin.systemd_service:
     name: "{{ postgres_unit }}"
     enabled: true
     state: started
   when: not postgres_led and inventory_hostname == postgres_first
 
-- name: Make roles and database
+- name: Set up the roles and the database
   ansible.builtin.import_tasks: roles.yml
 
-- name: Copy the first server's data
+- name: Clone the initial primary with pg_basebackup
   ansible.builtin.command:
     cmd: >-
       {{ postgres_programs }}/pg_basebackup --pgdata={{ postgres_data }} --write-recovery-conf --checkpoint=fast
@@ -97,7 +97,7 @@
   become_user: postgres
   when: not postgres_led
 
-- name: Start the other servers
+- name: Start PostgreSQL on the other hosts
   ansible.builtin.systemd_service:
     name: "{{ postgres_unit }}"
     enabled: true
@@ -105,5 +105,5 @@
   when: not postgres_led or postgres_has_data.stat.exists
 
 # Reload now, so that the primary's pg_hba.conf accepts a new host before that host clones it.
-- name: Bring PostgreSQL up to date
+- name: Reload PostgreSQL if its configuration changed
   ansible.builtin.meta: flush_handlers

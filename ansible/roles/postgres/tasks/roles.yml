@@ -1,5 +1,5 @@
 ---
-- name: Ask who takes writes
+- name: Check whether this host is the primary
   ansible.builtin.command:
     argv: [psql, --no-psqlrc, --tuples-only, --no-align, --command, select pg_is_in_recovery()]
   become: true
@@ -9,7 +9,7 @@
   failed_when: false
   check_mode: false
 
-- name: Ask for what is there
+- name: Check whether the grants are current and the database exists
   ansible.builtin.command:
     argv:
       - psql
@@ -27,7 +27,7 @@
   when: postgres_recovery.stdout == 'f'
   check_mode: false
 
-- name: Read pgbaton's grants
+- name: Read pgbaton's grant scripts
   ansible.builtin.command:
     cmd: >-
       cat /usr/share/pgbaton/grants{{ '-patroni' if pgbaton_engine == 'patroni' }}.sql
@@ -37,7 +37,7 @@
   check_mode: false
   when: postgres_recovery.stdout == 'f'
 
-- name: Make roles, database and grants
+- name: Create the roles and the database, and apply the grants
   ansible.builtin.command:
     argv: [psql, --no-psqlrc, --quiet, --set=ON_ERROR_STOP=1]
     stdin: "{{ lookup('ansible.builtin.template', 'roles.sql.j2') }}"

@@ -1,5 +1,5 @@
 ---
 argument_specs:
   main:
-    short_description: pgbaton's services, and the declared cluster
+    short_description: Run pgbaton's services and declare the cluster
     options: {}

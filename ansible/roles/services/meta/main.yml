@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: pgbaton's services, and the declared cluster
+  description: Run pgbaton's services and declare the cluster
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Configure the services, and the command
+- name: Configure pgbaton's services and command-line tool
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -7,7 +7,7 @@
     written_text: "{{ lookup('ansible.builtin.template', 'pgbaton.env.j2') }}"
     written_notify: Restart pgbaton
 
-- name: Say how to speak with Kafka
+- name: Write the TLS settings of the Kafka client
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -19,14 +19,14 @@
       {% endfor %}
   when: pgbaton_tls
 
-- name: Make the folder of passwords
+- name: Create the directory for password files
   ansible.builtin.file:
     path: /etc/pgbaton/secrets
     state: directory
     group: pgbaton
     mode: "0750"
 
-- name: Write the passwords of the services
+- name: Write the services' password files
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -35,7 +35,7 @@
     written_mode: "0600"
   loop: "{{ services_secrets | list }}"
 
-- name: Let each service read those that it needs
+- name: Allow each service to read only the password files that it needs
   ansible.builtin.file:
     path: "/etc/pgbaton/secrets/{{ item.key }}"
     group: "{{ item.value }}"
@@ -43,7 +43,7 @@
   loop: "{{ services_secrets | dict2items }}"
   when: not ansible_check_mode
 
-- name: Let them read the host's certificate
+- name: Allow pgbaton's services to read the host's TLS key
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -52,15 +52,15 @@
     written_notify: Restart pgbaton
   when: pgbaton_tls
 
-- name: Let the coordinators restart PostgreSQL
+- name: Allow the coordinators to restart PostgreSQL over SSH
   ansible.builtin.include_tasks: restart.yml
   when: pgbaton_engine == 'streaming'
 
 # Run the restart handler first, so that a service is not started and then restarted.
-- name: Bring the services up to date
+- name: Restart pgbaton's services if their configuration changed
   ansible.builtin.meta: flush_handlers
 
-- name: Ask which services run
+- name: Check which pgbaton services are running
   ansible.builtin.command:
     argv: "{{ ['systemctl', 'is-active'] + services_all | map('regex_replace', '^(.*)$', 'pgbaton@\\1.service') }}"
   register: services_running
@@ -68,7 +68,7 @@
   failed_when: false
   check_mode: false
 
-- name: Start those that do not
+- name: Start the pgbaton services that are not running
   ansible.builtin.systemd_service:
     name: "pgbaton@{{ item }}.service"
     enabled: true
@@ -82,7 +82,7 @@
     written_path: /etc/pgbaton/cluster.yaml
     written_text: "{{ lookup('ansible.builtin.template', 'cluster.yaml.j2') }}"
 
-- name: Make sure that pgbaton would lead the cluster
+- name: Verify with a dry run that pgbaton can adopt the cluster
   ansible.builtin.command:
     argv: "{{ services_apply + ['--dry-run'] }}"
     stdin: "{{ lookup('ansible.builtin.template', 'cluster.yaml.j2') }}"
@@ -96,12 +96,12 @@
   when: pgbaton_take_over
 
 # There is no automatic failover between the end of this task and the end of the next one.
-- name: Silence whoever led the cluster
+- name: Disable the previous failover manager (repmgr)
   ansible.builtin.include_tasks: silence.yml
   when: pgbaton_take_over
 
 # Changes that others made with "pgbaton apply" are kept. Only the settings whose variables have changed are updated.
-- name: Declare the cluster
+- name: Declare the cluster with pgbaton apply
   ansible.builtin.command:
     argv: "{{ services_apply + (['--dry-run'] if ansible_check_mode else []) }}"
     stdin: "{{ lookup('ansible.builtin.template', 'cluster.yaml.j2') }}"
@@ -114,6 +114,6 @@
   check_mode: false
   run_once: true
 
-- name: Let pgbaton lead PostgreSQL
+- name: Put PostgreSQL's startup under pgbaton's control
   ansible.builtin.include_tasks: streaming.yml
   when: pgbaton_engine == 'streaming'

@@ -1,5 +1,5 @@
 ---
-- name: Ask whether a setting waits for a restart
+- name: Count the PostgreSQL settings with a pending restart
   ansible.builtin.command:
     argv: [psql, --no-psqlrc, --tuples-only, --no-align, --command, select count(*) from pg_settings where pending_restart]
   become: true
@@ -9,10 +9,10 @@
   check_mode: false
 
 # The playbook does not restart PostgreSQL itself, because the clients do not use PgBouncer yet and would lose their connections.
-- name: Say what is left to do
+- name: Report that PostgreSQL needs a restart
   ansible.builtin.debug:
     msg: >-
-      Some settings of PostgreSQL wait for a restart. Let all clients connect to PgBouncer, at port 6432, and run 'pgbaton restart'
-      on one host: nobody loses a statement then.
+      Some PostgreSQL settings take effect only after a restart. Point all clients at PgBouncer (port 6432), and then run 'pgbaton restart'
+      on one host. No statement fails for clients that use PgBouncer.
   run_once: true
   when: groups['pgbaton'] | map('extract', hostvars) | map(attribute='services_pending.stdout') | map('int') | sum > 0

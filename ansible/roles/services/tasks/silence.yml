@@ -1,12 +1,12 @@
 ---
-- name: Look for repmgr's daemon
+- name: Find the repmgr services
   ansible.builtin.command:
     argv: [systemctl, list-units, --all, --plain, --no-legend, repmgr*.service]
   register: services_repmgr
   changed_when: false
   check_mode: false
 
-- name: Stop it for good
+- name: Stop, disable and mask the repmgr services
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     state: stopped

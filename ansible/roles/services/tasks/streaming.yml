@@ -1,6 +1,6 @@
 ---
 # From now on, "pgbaton node prepare" runs before each start of PostgreSQL, so that an old primary comes back as a standby.
-- name: Have PostgreSQL ask pgbaton before it starts
+- name: Run pgbaton node prepare before each start of PostgreSQL
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -8,10 +8,10 @@
     written_text: "{{ lookup('ansible.builtin.template', 'postgresql.conf.j2') }}"
     written_notify: Reload systemd
 
-- name: Give a new host the present primary's data
+- name: Set up a new host as a standby
   when: not postgres_has_data.stat.exists and postgres_led
   block:
-    - name: Copy them
+    - name: Clone the current primary
       ansible.builtin.command:
         argv:
           - pgbaton
@@ -23,13 +23,13 @@
           - --bin=/usr/lib/postgresql/{{ pgbaton_postgres_version }}/bin
       changed_when: true
 
-    - name: Start its server
+    - name: Start PostgreSQL on the new host
       ansible.builtin.systemd_service:
         name: "{{ services_postgres }}"
         enabled: true
         state: started
         daemon_reload: true
 
-- name: Find what waits for a restart
+- name: Check for PostgreSQL settings that need a restart
   ansible.builtin.include_tasks: pending.yml
   when: pgbaton_take_over

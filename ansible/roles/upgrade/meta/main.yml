@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: A newer minor version of PostgreSQL on one host of a cluster
+  description: Upgrade PostgreSQL to a newer minor version on one host of a cluster
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Look for a newer PostgreSQL
+- name: Check for a newer PostgreSQL package
   ansible.builtin.command:
     argv: [apt-cache, policy, "{{ upgrade_package }}"]
   environment:
@@ -7,7 +7,7 @@
   register: upgrade_versions
   changed_when: false
 
-- name: Ask how the cluster is
+- name: Check the cluster status
   ansible.builtin.import_tasks: ready.yml
 
 - name: Upgrade PostgreSQL on this host
@@ -19,26 +19,26 @@
     - upgrade_installed != upgrade_candidate
     - upgrade_primary or not upgrade_is_primary
   block:
-    - name: Move the write role away
+    - name: Switch over to another node before upgrading the primary
       ansible.builtin.command:
         argv: [pgbaton, switchover, --author, upgrade of PostgreSQL]
       changed_when: true
       when: upgrade_is_primary
 
     # Upgrading the package restarts PostgreSQL, unless Patroni manages it.
-    - name: Upgrade the package
+    - name: Upgrade the PostgreSQL package
       ansible.builtin.apt:
         name: "{{ upgrade_package }}"
         state: latest # noqa package-latest
         install_recommends: false
         allow_change_held_packages: true
 
-    - name: Keep it on hold
+    - name: Put the PostgreSQL package on hold again
       ansible.builtin.dpkg_selections:
         name: "{{ upgrade_package }}"
         selection: hold
 
-    - name: Have Patroni restart its server
+    - name: Restart PostgreSQL through Patroni
       ansible.builtin.command:
         argv:
           [patronictl, --config-file, /etc/patroni/config.yml, restart, --force, "{{ pgbaton_cluster | default('main') }}", "{{ inventory_hostname }}"]
@@ -47,5 +47,5 @@
       changed_when: true
       when: pgbaton_engine | default('streaming') == 'patroni'
 
-    - name: Wait for its server
+    - name: Wait for PostgreSQL after the upgrade
       ansible.builtin.import_tasks: ready.yml

@@ -1,5 +1,5 @@
 ---
-- name: Wait until all standbys stream
+- name: Wait until all standbys are streaming
   ansible.builtin.command:
     argv: [pgbaton, status, --json]
   register: upgrade_status

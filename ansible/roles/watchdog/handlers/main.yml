@@ -1,4 +1,4 @@
 ---
-- name: Read the watchdog's units
+- name: Reload systemd for the watchdog units
   ansible.builtin.systemd_service:
     daemon_reload: true

@@ -1,5 +1,5 @@
 ---
 argument_specs:
   main:
-    short_description: The watchdog of pgpool-II, which keeps the shared address on its leader
+    short_description: Set up pgpool-II's watchdog, whose leader holds the shared address
     options: {}

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the developers of pgbaton
-  description: The watchdog of pgpool-II, which keeps the shared address on its leader
+  description: Set up pgpool-II's watchdog, whose leader holds the shared address
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

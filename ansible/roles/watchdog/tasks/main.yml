@@ -1,8 +1,8 @@
 ---
-- name: Set the watchdog up
+- name: Set up the pgpool-II watchdog
   ansible.builtin.include_tasks: present.yml
   when: pgbaton_pgpool_watchdog | bool
 
-- name: Take it away where it was turned off
+- name: Remove the pgpool-II watchdog if it is disabled
   ansible.builtin.include_tasks: absent.yml
   when: not pgbaton_pgpool_watchdog | bool

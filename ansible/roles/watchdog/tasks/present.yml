@@ -1,18 +1,18 @@
 ---
 # The pgpool role runs after this one. It includes watchdog.conf in pgpool.conf and restarts pgpool-II.
-- name: Install what the watchdog runs
+- name: Install the tools that the pgpool-II watchdog needs
   ansible.builtin.apt:
     name: [iproute2, iputils-arping, iputils-ping, socat, sudo]
     install_recommends: false
 
-- name: Ask which interface the host's own address is on
+- name: Find the network interface of the host's address
   ansible.builtin.command:
     argv: [ip, -json, -4, address, show, to, "{{ pgbaton_host_address }}"]
   register: watchdog_interfaces
   changed_when: false
   check_mode: false
 
-- name: Let pgpool-II take the address and give it up
+- name: Allow pgpool-II to add and remove the shared address with sudo
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -21,16 +21,16 @@
     written_mode: "0440"
     written_check: /usr/sbin/visudo -qcf
 
-- name: Write the units
+- name: Write the watchdog's systemd units
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
     written_path: "/etc/systemd/system/{{ item }}"
     written_text: "{{ lookup('ansible.builtin.template', (item | basename) ~ '.j2') }}"
-    written_notify: [Read the watchdog's units, Restart pgpool-II]
+    written_notify: [Reload systemd for the watchdog units, Restart pgpool-II]
   loop: [pgpool2-heartbeat.service, pgpool2.service.d/address.conf]
 
-- name: Configure the watchdog
+- name: Configure the pgpool-II watchdog
   ansible.builtin.include_role:
     name: pgbaton.cluster.written
   vars:
@@ -41,12 +41,12 @@
     written_notify: Restart pgpool-II
   loop: [watchdog.conf, pgpool_node_id]
 
-- name: Look whether the playbook has given the address to keepalived
+- name: Check whether this playbook set up keepalived for the shared address
   ansible.builtin.stat:
     path: /etc/keepalived/pgbaton-pool
   register: watchdog_keepalived
 
-- name: Take it from keepalived
+- name: Stop and disable keepalived, which the watchdog replaces
   ansible.builtin.systemd_service:
     name: keepalived.service
     enabled: false

@@ -33,7 +33,7 @@ elif ! diff3 --merge "$file" "$kept" "$work/new" >"$work/next"; then
             install -m 600 "$work/new" "$file.wanted"
             cp "$work/new" "$kept.asked"
         fi
-        echo "$file stays as it is: somebody has changed lines in it that the playbook changes now. Take over what you need of $file.wanted, delete that, and run the playbook again" >&2
+        echo "$file was not updated: it has local changes that conflict with the playbook's. Merge what you need from $file.wanted into it, delete $file.wanted, and run the playbook again" >&2
         exit 1
     fi
     rm "$work/next"
@@ -57,7 +57,7 @@ if [ -e "$work/next" ]; then
         fi
         if [ -e "$work/old" ]; then
             cp -p "$work/old" "$file.before"
-            echo "what stood in it is in $file.before"
+            echo "the previous content was saved in $file.before"
         fi
         mv "$file.new" "$file"
     fi

@@ -1,6 +1,6 @@
 ---
 # The text may be a secret, so neither --diff nor --verbose shows it.
-- name: Write it
+- name: Write the file, keeping local changes
   ansible.builtin.command:
     argv:
       - sh
@@ -23,12 +23,12 @@
   no_log: true
   notify: "{{ written_notify }}"
 
-- name: Say why it stays as it is
+- name: Report why the file could not be updated
   ansible.builtin.fail:
     msg: "{{ written_result.stderr }}"
   when: written_result.rc != 0
 
-- name: Say where the old one is
+- name: Report where the previous file was saved
   ansible.builtin.debug:
     msg: "{{ written_result.stdout_lines }}"
   when: written_result.stdout_lines | length > 1
