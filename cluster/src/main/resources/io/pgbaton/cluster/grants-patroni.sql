@@ -1,6 +1,7 @@
--- What pgbaton's monitors may do in a cluster that Patroni runs: look, and write their heartbeat. Run it
--- once, as a superuser, in the database "postgres" of the leader; it replicates. It can be run again.
--- ${monitor} stands for the role that the cluster file names; it exists already:
+-- Grants for a cluster that Patroni manages: the health-monitors may read the server's state and write their
+-- heartbeat. Run this script once, as a superuser, in the database "postgres" on the leader. The grants
+-- replicate to the standbys, and it is safe to run the script again. Replace ${monitor} with the monitor role
+-- of the cluster file, which must already exist:
 --   create role ${monitor} login password '...';
 
 create schema if not exists pgbaton;
@@ -15,9 +16,9 @@ create table if not exists pgbaton.heartbeat (
   epoch bigint not null
 );
 
--- What a cluster or a database sets for every session (event triggers, a log of each statement, time-outs)
--- would change what the monitors' sessions do, or fill the log. A setting of the role itself goes before it;
--- one that this server does not know yet is left out.
+-- Server-wide and per-database settings (event triggers, statement logging, timeouts) would interfere with
+-- the monitors' sessions or fill the server log. Settings of the role take precedence over them. Settings
+-- that this PostgreSQL version does not have are skipped.
 do $$
 declare
   what record;
@@ -35,7 +36,7 @@ begin
   end loop;
 end $$;
 
--- Everybody may, until somebody revokes it from public.
+-- PUBLIC has CONNECT by default, but an administrator may revoke that.
 grant connect on database postgres to ${monitor};
 grant usage on schema pgbaton to ${monitor};
 grant select on pgbaton.epoch to ${monitor};

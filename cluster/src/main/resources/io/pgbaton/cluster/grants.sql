@@ -1,6 +1,7 @@
--- What pgbaton's roles may do, and nothing more. Run it once, as a superuser, in the database
--- "postgres" of the primary; it replicates. It can be run again. ${control}, ${monitor} and
--- ${replication} stand for the roles that the cluster file names; they exist already:
+-- Grants pgbaton's roles the privileges that they need, and no others. Run this script once, as a superuser,
+-- in the database "postgres" on the primary. The grants replicate to the standbys, and it is safe to run the
+-- script again. Replace ${control}, ${monitor} and ${replication} with the roles of the cluster file, which
+-- must already exist:
 --   create role ${control} login replication password '...';
 --   create role ${monitor} login password '...';
 --   create role ${replication} login replication password '...';
@@ -8,8 +9,8 @@
 alter role ${control} replication;
 alter role ${replication} replication;
 
--- What a cluster or a database sets for every session (event triggers, a log of each statement, time-outs)
--- would change what pgbaton's sessions do, or fill the log. A setting of the role itself goes before it.
+-- Server-wide and per-database settings (event triggers, statement logging, timeouts) would interfere with
+-- pgbaton's sessions or fill the server log. Settings of the role take precedence over them.
 do $$
 declare
   who text;
@@ -29,7 +30,7 @@ begin
   end loop;
 end $$;
 
--- Everybody may, until somebody revokes it from public.
+-- PUBLIC has CONNECT by default, but an administrator may revoke that.
 grant connect on database postgres to ${control};
 grant connect on database postgres to ${monitor};
 grant connect on database postgres to ${replication};
@@ -43,7 +44,7 @@ grant select on pg_file_settings to ${control};
 grant pg_read_all_settings, pg_read_all_stats, pg_signal_backend, pg_use_reserved_connections
   to ${control};
 
--- Whether a standby would be let in by the node that is the primary next.
+-- To check that the next primary would accept connections from the standbys.
 grant execute on function pg_hba_file_rules() to ${control};
 grant select on pg_hba_file_rules to ${control};
 
@@ -51,11 +52,11 @@ grant select on pg_hba_file_rules to ${control};
 grant execute on function pg_ident_file_mappings() to ${control};
 grant select on pg_ident_file_mappings to ${control};
 
--- How much WAL a node keeps, before its disk is full.
+-- To check how much WAL a node retains, before its disk fills up.
 grant execute on function pg_ls_waldir() to ${control};
 
--- What pg_rewind reads from the new primary, when an old one comes back (pgbaton node prepare). The role
--- can take a base backup, so it can read all of it anyway.
+-- pg_rewind calls these functions on the new primary when an old primary rejoins (pgbaton node prepare). The
+-- role can take a base backup, so it can already read all these files.
 grant execute on function pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),
   pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) to ${replication};
 
@@ -73,8 +74,8 @@ create table if not exists pgbaton.heartbeat (
 );
 alter table pgbaton.heartbeat owner to ${control};
 
--- Ends every client's session on a fenced node, superusers' too: terminated, never cancelled, for a
--- cancelled wait for a standby is answered as success.
+-- Terminates all client sessions on a fenced node, including those of superusers. They are never just
+-- canceled, because a commit whose wait for a synchronous standby is canceled reports success.
 create or replace function pgbaton.terminate_clients() returns bigint
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
@@ -215,7 +216,7 @@ create or replace function pgbaton.unusable_files() returns setof text
 revoke all on function pgbaton.unusable_files() from public;
 grant execute on function pgbaton.unusable_files() to ${control};
 
--- The monitor reads, and changes nothing but its heartbeat.
+-- The monitor role is read-only, except for its heartbeat.
 grant usage on schema pgbaton to ${monitor};
 grant select on pgbaton.epoch to ${monitor};
 grant select, insert, update on pgbaton.heartbeat to ${monitor};
