@@ -13,7 +13,7 @@ ensure_built() {
     exec 8>"$here/target/.lock"
     flock 8
     [[ ! -e $built || -n $(newer_sources "$built") || ! -d $here/lab/target/lib ]] || { exec 8>&-; return; }
-    say "building (the first time also fetches the libraries: some minutes)"
+    say "building (the first build also downloads the libraries, which takes a few minutes)"
     touch "$built.starting"
     # Maven never removes copied libraries, so one that is no longer needed would stay on the class path.
     rm -rf "$here/lab/target/lib" "$here/cli/target/lib"
@@ -47,8 +47,8 @@ build_failed() {
     # Shorten Java's "Exception in thread "main" java.net.UnknownHostException: HOST" to "UnknownHost: HOST".
     said=$(sed -E 's/^Exception in thread "[^"]*" ([a-z]+\.)*([A-Za-z]+)Exception/\2/' <<<"$said")
     # Give advice about the machine only for network and disk errors, not for errors in the sources.
-    if grep -qE "$not_the_sources" "$1"; then todo=("$(advice "$1") Run it again when mended."); fi
-    die "the build failed." "$said" "${todo[@]+"${todo[@]}"}" "The whole log: $1"
+    if grep -qE "$not_the_sources" "$1"; then todo=("$(advice "$1") Fix the problem and run the command again."); fi
+    die "the build failed." "$said" "${todo[@]+"${todo[@]}"}" "Full log: $1"
 }
 
 newer_sources() {
@@ -64,7 +64,7 @@ progress() {
         case $line in
         *'Downloaded from'*)
             count=$((count + 1))
-            if ((count % 200 == 0)); then say "build: $count files fetched"; fi
+            if ((count % 200 == 0)); then say "build: $count files downloaded"; fi
             ;;
         '[INFO] Building pgbaton'*) say "build: ${line#\[INFO\] Building }" ;;
         esac

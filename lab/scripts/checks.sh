@@ -52,7 +52,7 @@ part() {
     shift
     ("$@") >"$log" 2>&1 && return
     failed=1
-    say "$name: failed; the whole log: $log"
+    say "$name: failed; full log: $log"
     grep -vE 'Download(ing|ed) from|^\[INFO\]|^Progress ' "$log" | tail -n 60 >&2
 }
 

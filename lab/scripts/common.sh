@@ -27,10 +27,10 @@ require_root() {
             "Install the packages util-linux and coreutils."
     done
     ((EUID == 0)) && return
-    local elsewhere="Or in a container:"
+    local elsewhere="Or run it in a container:"
     command -v docker >/dev/null || command -v podman >/dev/null ||
-        elsewhere="Or in a container, with Docker or Podman installed (neither is here):"
-    die "this needs root on $(uname -n): it sets up a toolbox of servers (chroot) and a network of its own." \
+        elsewhere="Or install Docker or Podman (neither was found), and run it in a container:"
+    die "this command needs root on $(uname -n): it installs the servers in a chroot and creates a network namespace." \
         "Run it as root: sudo $here/pgbaton ..." "$elsewhere" "$(container_line)"
 }
 
@@ -47,10 +47,10 @@ cgroup_root() { awk '$3 == "cgroup2" { print $2; exit }' /proc/self/mounts; }
 ensure_cgroups() {
     local root
     root=$(cgroup_root)
-    [[ -n $root ]] || die "no cgroup v2 hierarchy is mounted on this machine; the lab's hosts live and die by it." \
+    [[ -n $root ]] || die "no cgroup v2 hierarchy is mounted on this machine; the lab needs one to start and stop its hosts." \
         "Mount one: mkdir -p /sys/fs/cgroup/unified && mount -t cgroup2 none /sys/fs/cgroup/unified"
-    mkdir -p "$root/pgbaton-lab" 2>/dev/null || die "the cgroup v2 hierarchy at $root cannot be written to." \
-        "In a container, give it --privileged."
+    mkdir -p "$root/pgbaton-lab" 2>/dev/null || die "the cgroup v2 hierarchy at $root is not writable." \
+        "If this is a container, start it with --privileged."
     [[ -e $root/pgbaton-lab/cgroup.kill ]] || die "this kernel ($(uname -r)) has no cgroup.kill." \
         "The lab needs Linux 5.14 or later."
 }

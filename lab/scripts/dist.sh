@@ -16,17 +16,17 @@ dist() {
         case $1 in
         --jars) jars=1 ;;
         --tag)
-            [[ $version != *-SNAPSHOT ]] || die "dist --tag ${2-}: pom.xml has the version $version, which is no release's." \
-                "Take -SNAPSHOT off it in all pom.xml files, commit, and tag that commit."
-            [[ ${2-} == "v$version" ]] || die "dist --tag ${2-}: pom.xml has the version $version." "Its tag is v$version."
+            [[ $version != *-SNAPSHOT ]] || die "dist --tag ${2-}: pom.xml has the version $version, which is not a release version." \
+                "Remove -SNAPSHOT from the version in all pom.xml files, commit, and tag that commit."
+            [[ ${2-} == "v$version" ]] || die "dist --tag ${2-}: pom.xml has the version $version." "The tag must be v$version."
             shift
             ;;
-        *) die "dist $1: there is no such option." "usage: ./pgbaton dist [--jars] [--tag vVERSION]" ;;
+        *) die "dist $1: unknown option." "usage: ./pgbaton dist [--jars] [--tag vVERSION]" ;;
         esac
         shift
     done
-    [[ -n $jars ]] || docker info >/dev/null 2>&1 || die "native executables are built in a container, and no Docker engine answers here." \
-        "Start one, or pack the services as jars: ./pgbaton dist --jars"
+    [[ -n $jars ]] || docker info >/dev/null 2>&1 || die "native executables are built in a container, but Docker is not reachable." \
+        "Start Docker, or package the services as jars: ./pgbaton dist --jars"
     cd -- "$here" || exit
     rm -rf target/dist
     check_versions "${version%-SNAPSHOT}"
@@ -43,24 +43,24 @@ dist() {
 check_versions() {
     local said
     said=$(./pgbaton --version)
-    [[ $said == "pgbaton $1" ]] || die "pom.xml has the version $1, and the command says '$said'." "Change it in cli's Pgbaton.java."
-    grep -qxF "version=$1" lab/scripts/images.sh || die "pom.xml has the version $1, and the images have another." \
-        "Change it in lab/scripts/images.sh and in k8s."
+    [[ $said == "pgbaton $1" ]] || die "pom.xml has the version $1, but the command reports '$said'." "Update the version in Pgbaton.java in the cli module."
+    grep -qxF "version=$1" lab/scripts/images.sh || die "pom.xml has the version $1, but the images have a different one." \
+        "Update the version in lab/scripts/images.sh and in k8s/."
 }
 
 # Runs the native build up to the GraalVM step. This reveals problems that prevent a native build, even with --jars.
 native_sources() {
     local service file option
-    say "dist: what native executables are made from"
+    say "dist: generating the inputs of the native build"
     ./pgbaton mvn -B -q -Dstyle.color=never -Dquick -Dnative -Dquarkus.native.sources-only=true -Dquarkus.native.container-build=true \
         -pl "$(IFS=, && echo "${services[*]}")" -am package
     for service in "${services[@]}"; do
         for file in "$service"/target/native-sources/{native-image.args,native-builder.image}; do
-            [[ -s $file ]] || die "Quarkus has not written $file." "Has its version changed? See native_sources in lab/scripts/dist.sh."
+            [[ -s $file ]] || die "Quarkus did not write $file." "If Quarkus was upgraded, update native_sources in lab/scripts/dist.sh."
         done
         for option in -march=compatibility -J-Djdk.tls.namedGroups=x25519,secp256r1,secp384r1,secp521r1; do
             grep -qF -- "$option" "$service/target/native-sources/native-image.args" ||
-                die "$service would be built without $option." "See the profile native in pom.xml."
+                die "$service would be built without $option." "Check the profile 'native' in pom.xml."
         done
     done
 }
@@ -70,13 +70,13 @@ native_sources() {
 native_executables() {
     local service sources executable
     for service in "${services[@]}"; do
-        say "dist: the native executable of $service"
+        say "dist: building the native executable of $service"
         sources=$here/$service/target/native-sources
         # shellcheck disable=SC2016 # expands in the container
         docker run --rm --network none --user 0:0 --volume "$sources:/project:z" --workdir /project --entrypoint /bin/sh \
             "$(<"$sources/native-builder.image")" -fc 'native-image $(cat native-image.args)'
         executable=$sources/pgbaton-$service-$(project_version)-runner
-        [[ -x $executable ]] || die "native-image has not made $executable."
+        [[ -x $executable ]] || die "native-image did not create $executable."
         mv -- "$executable" "$service/target/"
     done
 }
@@ -91,7 +91,7 @@ gather() {
         files=$(tar --list --gzip --file "target/packages/pgbaton-$name.tar.gz")
         for service in "${services[@]}"; do
             grep -qxF "./usr/lib/pgbaton/services/$service/$service" <<<"$files" ||
-                die "the packages have the jars of $service, not its native executable." "Was a source changed meanwhile? Run it again."
+                die "the packages contain the jars of $service instead of its native executable." "A source file may have changed during the build. Run the command again."
             ln "$service"/target/pgbaton-*-runner "$out/pgbaton-$service-$name"
         done
     fi
@@ -99,6 +99,6 @@ gather() {
     ln target/images/pgbaton-images.tar "$out/pgbaton-images-$name.tar"
     (cd "$out" && sha256sum -- pgbaton* >SHA256SUMS)
     mv "$out" target/dist
-    say "dist: target/dist, with the services as $([[ -n $1 ]] && echo jars || echo native executables)"
+    say "dist: the release is in target/dist, with the services as $([[ -n $1 ]] && echo jars || echo native executables)"
     (cd target/dist && du -h -- * | sed 's/^/         /' >&2)
 }

@@ -23,10 +23,10 @@ few='{"pgbaton_backups": {}, "pgbaton_shared_address": ""}'
 playbook() {
     local name=$1
     shift
-    pgbaton hosts run ansible-playbook "pgbaton.cluster.$name" --extra-vars "$few" "$@" >"$log" 2>&1 </dev/null || fail "the playbook $name fails"
+    pgbaton hosts run ansible-playbook "pgbaton.cluster.$name" --extra-vars "$few" "$@" >"$log" 2>&1 </dev/null || fail "the playbook $name failed"
 }
 
-unchanged() { ! grep -E 'changed=[1-9]' "$log" >&2 || fail "it changed something"; }
+unchanged() { ! grep -E 'changed=[1-9]' "$log" >&2 || fail "the playbook made changes, but none were expected"; }
 
 # client PORT COMMAND...: runs a PostgreSQL client with a connection string that lists all three hosts.
 client() {
@@ -48,14 +48,14 @@ begin_load() {
 }
 
 end_load() {
-    kill -0 $load 2>/dev/null || fail "the clients gave up: $(tail -n 5 "$hosts/load")"
+    kill -0 $load 2>/dev/null || fail "the clients exited early: $(tail -n 5 "$hosts/load")"
     pkill -f "$hosts/load.sql"
     wait $load || :
     ! grep -qE 'aborted|[1-9][0-9]* failed' "$hosts/load" || fail "a client's statement failed: $(tail -n 5 "$hosts/load")"
 }
 
 make_cluster() {
-    step "one playbook makes a cluster"
+    step "creating a cluster with the site playbook"
     playbook site "$@"
     password=$(sed -n 's/^  owner: //p' "$hosts/pgbaton-secrets.yml")
     sql 'create table written (id bigserial primary key, at timestamptz default now())'
@@ -64,7 +64,7 @@ make_cluster() {
 case_site() {
     local old tries
     make_cluster
-    step "the primary's host loses its power"
+    step "powering off the primary's host"
     sql 'insert into written default values'
     old=$(primary db3)
     pgbaton hosts kill "$old"
@@ -73,22 +73,22 @@ case_site() {
         ! sql 'insert into written default values' 2>/dev/null || break
     done
     (($(sql 'select count(*) from written') >= 2)) || fail "a write is missing"
-    step "it is back as a standby"
+    step "restarting the old primary, which must rejoin as a standby"
     pgbaton hosts start "$old"
     for ((tries = 0; tries < 120; tries++)); do
         [[ $(pgbaton hosts sh "$old" su postgres -c 'psql --no-psqlrc --tuples-only --no-align --command="select status from pg_stat_wal_receiver"' 2>/dev/null) != streaming ]] || return 0
     done
-    fail "$old does not stream"
+    fail "$old is not streaming from the new primary"
 }
 
 case_upkeep() {
     make_cluster
-    step "the same playbook has nothing to change"
+    step "running the playbook again, which must change nothing"
     playbook site
     unchanged
     playbook site --check
     unchanged
-    step "what people have changed since stays"
+    step "checking that the playbook keeps manual changes"
     pgbaton hosts sh db2 sh -ec '
         sed "s/^    vantages:/    mode: manual\n&/" /etc/pgbaton/cluster.yaml >/root/mine.yaml
         echo "  rejoin: { reclone: automatic }" >>/root/mine.yaml
@@ -100,15 +100,15 @@ case_upkeep() {
         pgbaton apply --file /root/mine.yaml | grep -q unchanged
         grep -q DRILL /etc/pgbaton/pgbaton.env
         sed -i "s/mode: manual/mode: automatic/" /root/mine.yaml
-        pgbaton apply --file /root/mine.yaml' >"$log" 2>&1 || fail "it was taken back"
+        pgbaton apply --file /root/mine.yaml' >"$log" 2>&1 || fail "the playbook reverted a manual change"
     begin_load 6432
-    step "newer packages while clients write"
+    step "upgrading the packages while clients write"
     pgbaton hosts newer
     playbook upgrade
-    step "a host is lost, and another takes its place, while clients write"
+    step "replacing a lost host while clients write"
     pgbaton hosts renew db3
     playbook site
-    step "pgbaton goes, PostgreSQL stays"
+    step "removing pgbaton while PostgreSQL keeps running"
     playbook remove
     end_load
 }
@@ -117,13 +117,13 @@ case_patroni() {
     local engine='{"pgbaton_engine": "patroni"}'
     make_cluster --extra-vars "$engine"
     begin_load 6432
-    step "newer packages while clients write"
+    step "upgrading the packages while clients write"
     pgbaton hosts newer
     playbook upgrade --extra-vars "$engine"
     end_load
-    step "every server runs the newer program"
+    step "checking that every server runs the upgraded PostgreSQL"
     pgbaton hosts run ansible all --module-name=shell \
-        --args='! ls -l /proc/$(head -n 1 /var/lib/postgresql/17/main/postmaster.pid)/exe | grep deleted' >"$log" 2>&1 </dev/null || fail "an old one runs on"
+        --args='! ls -l /proc/$(head -n 1 /var/lib/postgresql/17/main/postmaster.pid)/exe | grep deleted' >"$log" 2>&1 </dev/null || fail "a server is still running the old PostgreSQL executable"
 }
 
 case_repmgr() { take_over repmgr; }
@@ -132,19 +132,19 @@ case_streaming() { take_over nobody; }
 
 take_over() {
     local number
-    step "a cluster that $1 leads"
+    step "creating an existing cluster (failover manager: ${1/nobody/none})"
     for number in 1 2 3; do
-        pgbaton hosts sh "db$number" sh -s "$number" "$1" <"$here/lab/scripts/their-host.sh" >"$log" 2>&1 || fail "db$number is no node"
+        pgbaton hosts sh "db$number" sh -s "$number" "$1" <"$here/lab/scripts/their-host.sh" >"$log" 2>&1 || fail "db$number could not be set up as a node"
     done
     password=theirs
     pgbaton hosts sh db1 su postgres -c "psql -qc \"create role app login password '$password'\" && createdb --owner=app app"
     client 5432 psql --quiet --command='create table written (id bigserial primary key, at timestamptz default now())'
     begin_load 5432
-    step "pgbaton takes it over while clients write"
+    step "taking over the cluster with pgbaton while clients write"
     playbook site --extra-vars '{"pgbaton_take_over": true}'
     end_load
     begin_load 6432
-    step "settings that wait for a restart, while clients write"
+    step "applying settings with a rolling restart while clients write"
     pgbaton hosts sh db2 pgbaton restart --author hosts-test
     end_load
 }
@@ -168,7 +168,7 @@ await_writes() {
         (($(wc -l <"$hosts/acknowledged") < enough)) || return 0
         sleep 0.2
     done
-    fail "nothing is written any more"
+    fail "writes are no longer being acknowledged"
 }
 
 lose_primary_under_load() {
@@ -179,12 +179,12 @@ lose_primary_under_load() {
     pkill -f 'insert into written'
     wait $load || :
     sql 'select id from written' | sort >"$hosts/written"
-    [[ -z $(sort "$hosts/acknowledged" | comm -23 - "$hosts/written") ]] || fail "an acknowledged write is lost"
+    [[ -z $(sort "$hosts/acknowledged" | comm -23 - "$hosts/written") ]] || fail "an acknowledged write was lost"
 }
 
 case_regions() {
     make_cluster
-    step "the primary's region is lost while a client writes"
+    step "powering off the primary's region while a client writes"
     lose_primary_under_load
 }
 
@@ -223,7 +223,7 @@ await() {
     local what=$1 end=$((SECONDS + 180))
     shift
     until "$@" >"$log" 2>&1; do
-        ((SECONDS < end)) || fail "waited in vain until $what"
+        ((SECONDS < end)) || fail "timed out waiting until $what"
         sleep 0.5
     done
 }
@@ -279,7 +279,7 @@ note_writes() {
     step "  $(sed -n "$noted,${lines}p" "$hosts/acknowledged" | awk '
         NR > 1 { failed += $1 - number - 1; if ($2 - at > longest) longest = $2 - at }
         { number = $1; at = $2 }
-        END { printf "the client waited %.1f s at most, and %d of its tries failed", longest, failed }')"
+        END { printf "the client waited at most %.1f s, and %d of its attempts failed", longest, failed }')"
     noted=$lines
 }
 
@@ -288,19 +288,19 @@ lose_host() {
     ip -n pgbaton-hosts link set "$1" down
     pgbaton hosts kill "$1"
     note_writes
-    one_holder || fail "not one host has the address, but: $(holders)"
-    step "$1 is back"
+    one_holder || fail "exactly one host must have the shared address; found: $(holders)"
+    step "restarting $1"
     ip -n pgbaton-hosts link set "$1" up
     pgbaton hosts start "$1"
-    await "the watchdog is whole" watchdog_whole
+    await "the watchdog is healthy" watchdog_whole
     note_writes
 }
 
 refused() {
     local words=$1
     shift
-    ! pgbaton hosts run ansible-playbook pgbaton.cluster.site --extra-vars "$watchdog" "$@" >"$log" 2>&1 </dev/null || fail "it is not refused: $*"
-    [[ $(grep -c "^fatal: .*pgbaton_pgpool_watchdog needs $words" "$log") == 1 ]] || fail "it does not say once that it needs $words"
+    ! pgbaton hosts run ansible-playbook pgbaton.cluster.site --extra-vars "$watchdog" "$@" >"$log" 2>&1 </dev/null || fail "the playbook accepted invalid settings: $*"
+    [[ $(grep -c "^fatal: .*pgbaton_pgpool_watchdog needs $words" "$log") == 1 ]] || fail "the playbook did not report exactly once that the watchdog needs $words"
 }
 
 # Creates a cluster with a watchdog, and reduces the SCRAM iterations. Each session through pgpool-II logs in to three nodes, which with TLS
@@ -312,7 +312,7 @@ make_watchdog() {
         sed -nE "s/^  control: (.*)/alter role pgbaton password '\1';/p; s/^  monitor: (.*)/alter role pgbaton_monitor password '\1';/p
             s/^  owner: (.*)/alter role app password '\1';/p" "$hosts/pgbaton-secrets.yml"
     } | pgbaton hosts sh db1 su postgres -c 'psql --no-psqlrc --quiet --set=ON_ERROR_STOP=1'
-    await "the watchdog is whole" watchdog_whole
+    await "the watchdog is healthy" watchdog_whole
 }
 
 case_watchdog() {
@@ -320,44 +320,44 @@ case_watchdog() {
     make_watchdog
     write_through_address
     old=$(primary db1)
-    step "the primary's host $old is lost; $(holders) leads the watchdog"
+    step "powering off the primary's host $old; the watchdog leader is $(holders)"
     lose_host "$old"
     [[ $(primary db1) != "$old" ]] || fail "$old is still the primary"
     # The watchdog leader's host may be the primary now, and a second failover requires that the first one is acknowledged.
-    pgbaton hosts sh db1 pgbaton release --ack >"$log" 2>&1 || fail "the failover cannot be acknowledged"
+    pgbaton hosts sh db1 pgbaton release --ack >"$log" 2>&1 || fail "the failover could not be acknowledged"
     leader=$(holders)
-    step "the leading pgpool's host $leader is lost; $(primary db1) is the primary"
+    step "powering off the watchdog leader's host $leader; the primary is $(primary db1)"
     lose_host "$leader"
     touch "$hosts/enough"
     wait $load
     client 5432 psql --no-psqlrc --tuples-only --no-align --command='select id from written' | sort >"$hosts/written"
-    [[ -z $(cut -d ' ' -f 1 "$hosts/acknowledged" | sort | comm -23 - "$hosts/written") ]] || fail "an acknowledged write is lost"
+    [[ -z $(cut -d ' ' -f 1 "$hosts/acknowledged" | sort | comm -23 - "$hosts/written") ]] || fail "an acknowledged write was lost"
 }
 
 case_watchdog-upkeep() {
-    step "a watchdog that lacks something is refused"
+    step "checking that incomplete watchdog settings are rejected"
     refused 'an address' --extra-vars pgbaton_shared_address=
     refused 'pgbaton_pgpool: true' --extra-vars '{"pgbaton_pgpool": false}'
     grep -v '^db3 ' "$hosts/inventory.ini" >"$hosts/two.ini"
     refused 'three hosts' --inventory "$hosts/two.ini"
     make_watchdog
-    ! pgbaton hosts run timeout 2 bash -c ': </dev/tcp/10.77.0.11/9000' || fail "a stranger reaches the watchdog"
-    step "the same playbook has nothing to change"
+    ! pgbaton hosts run timeout 2 bash -c ': </dev/tcp/10.77.0.11/9000' || fail "the watchdog's port is reachable from outside the cluster"
+    step "running the playbook again, which must change nothing"
     playbook site --extra-vars "$watchdog"
     unchanged
-    step "pgbaton goes, and the watchdog with it"
+    step "removing pgbaton and the watchdog"
     playbook remove
-    [[ -z $(holders) ]] || fail "the address stays on $(holders)"
+    [[ -z $(holders) ]] || fail "the shared address is still assigned to $(holders)"
     pgbaton hosts run ansible all --module-name=shell \
-        --args='! ss -Hlntu | grep -E ":(9000|9694) " && ! grep -r arping /etc/sudoers.d' >"$log" 2>&1 </dev/null || fail "something of the watchdog stays"
-    await "PgBouncer takes a write" sql 'insert into written default values'
+        --args='! ss -Hlntu | grep -E ":(9000|9694) " && ! grep -r arping /etc/sudoers.d' >"$log" 2>&1 </dev/null || fail "the watchdog's ports or sudo rule were not removed"
+    await "PgBouncer accepts a write" sql 'insert into written default values'
 }
 
 trap 'pgbaton hosts down' EXIT
 mkdir -p "$here/target"
 (($#)) || set -- site
 for name in "$@"; do
-    declare -F "case_$name" >/dev/null || die "hosts test: no case '$name'." "Cases: site, upkeep, patroni, repmgr, streaming, regions, names, watchdog, watchdog-upkeep"
+    declare -F "case_$name" >/dev/null || die "hosts test: unknown case '$name'." "Cases: site, upkeep, patroni, repmgr, streaming, regions, names, watchdog, watchdog-upkeep"
     if [[ $name == regions ]]; then pgbaton hosts up 3 80ms; else pgbaton hosts up 3; fi
     "case_$name"
     pgbaton hosts down

@@ -27,7 +27,7 @@ hosts() {
     status) hosts_each host_status ;;
     newer) hosts_newer ;;
     test) exec bash "$here/lab/scripts/hosts-test.sh" "$here" "$@" ;;
-    *) die "hosts: no command '$command'." "Commands: up [NUMBER [ROUNDTRIP]], add, down, status, test [CASE...], kill|start|renew HOST, sh HOST COMMAND, run COMMAND" ;;
+    *) die "hosts: unknown command '$command'." "Commands: up [NUMBER [ROUNDTRIP]], add, down, status, test [CASE...], kill|start|renew HOST, sh HOST COMMAND, run COMMAND" ;;
     esac
 }
 
@@ -35,14 +35,14 @@ hosts() {
 hosts_can_boot() {
     local tried=$hosts_home/layers tool
     for tool in ip ssh-keygen dpkg-deb nsenter; do
-        command -v "$tool" >/dev/null || { say "no booted servers here: the command '$tool' is missing" && return 1; }
+        command -v "$tool" >/dev/null || { say "cannot boot test hosts on this machine: the command '$tool' is missing" && return 1; }
     done
     mkdir -p "$tried"/{lower,upper,work,root}
     if unshare --mount mount -t overlay overlay -o "lowerdir=$tried/lower,upperdir=$tried/upper,workdir=$tried/work" "$tried/root"; then
         rm -rf "$tried"
     else
         rm -rf "$tried"
-        say "no booted servers here: $hosts_home cannot be the upper layer of an overlay"
+        say "cannot boot test hosts on this machine: $hosts_home cannot be the upper layer of an overlay file system"
         return 1
     fi
 }
@@ -50,9 +50,9 @@ hosts_can_boot() {
 # hosts_up NUMBER [ROUNDTRIP]: boots the hosts. With a round-trip time such as 80ms, each host is in its own simulated region.
 hosts_up() {
     local count=$1 apart=${2-} i
-    [[ $count =~ ^[1-9]$ ]] || die "hosts up $count: a number from 1 to 9 is needed."
-    [[ -z $apart || $apart =~ ^[1-9][0-9]{0,3}ms$ ]] || die "hosts up $count $apart: the time there and back is needed, as 80ms."
-    [[ ! -e $hosts_folder ]] || die "hosts are up already." "End them: ./pgbaton hosts down"
+    [[ $count =~ ^[1-9]$ ]] || die "hosts up $count: the number of hosts must be 1 to 9."
+    [[ -z $apart || $apart =~ ^[1-9][0-9]{0,3}ms$ ]] || die "hosts up $count $apart: the round-trip time must be in milliseconds, such as 80ms."
+    [[ ! -e $hosts_folder ]] || die "the hosts are already running." "Remove them: ./pgbaton hosts down"
     hosts_images
     mkdir -p "$hosts_folder"
     echo "$hosts_image" >"$hosts_folder/image"
@@ -75,14 +75,14 @@ hosts_up() {
     hosts_inventory >"$hosts_folder/inventory.ini"
     hosts_ssh >"$hosts_folder/ssh_config"
     hosts_await
-    say "up: $(hosts_names | tr '\n' ' ')"
-    say "their inventory for Ansible: $hosts_folder/inventory.ini; './pgbaton hosts run COMMAND' runs a command beside them"
+    say "hosts are running: $(hosts_names | tr '\n' ' ')"
+    say "Ansible inventory: $hosts_folder/inventory.ini; use './pgbaton hosts run COMMAND' to run a command on the hosts' network"
 }
 
 # Routes traffic between the hosts through a TUN device that delays each packet. Traffic from this machine is not delayed.
 hosts_part() {
     local classes=$here/lab/target/classes cgroup tries
-    [[ -e $classes ]] || die "the lab is not built, which holds up what hosts say to each other." "Build it: ./pgbaton mvn -q -Dquick package"
+    [[ -e $classes ]] || die "the lab module, which simulates the delay between regions, is not built." "Build it: ./pgbaton mvn -q -Dquick package"
     echo "$1" >"$hosts_folder/apart"
     ip -n $hosts_network tuntap add dev far mode tun
     hosts_set all forwarding 1
@@ -102,7 +102,7 @@ hosts_part() {
         [[ $(ip -n $hosts_network -o link show dev far) != *LOWER_UP* ]] || return 0
         sleep 0.1
     done
-    die "the way between the regions is closed." "See $hosts_folder/far.log"
+    die "the simulated link between the regions did not start." "See $hosts_folder/far.log"
 }
 
 hosts_set() { ip netns exec $hosts_network sh -c "echo $3 >/proc/sys/net/ipv4/conf/$1/$2"; }
@@ -138,10 +138,10 @@ hosts_images() {
     : >"$log"
     ensure_debootstrap "$log"
     use_apt_proxy
-    step "$log" "a Debian 13 server for the hosts (once), some two minutes" \
+    step "$log" "installing Debian 13 for the hosts (once, about two minutes)" \
         debootstrap --variant=minbase --include="$(printf '%s,' "${hosts_base[@]}")" "$hosts_suite" "$new/root"
     # shellcheck disable=SC2016 # expands in the chroot
-    step "$log" "the packages that the hosts may install (once)" \
+    step "$log" "downloading the packages for the hosts (once)" \
         chroot "$new/root" sh -ec 'apt-get update && apt-get install -y --no-install-recommends --download-only "$@"' - "${hosts_packages[@]}"
     rm -f "$new/root"/etc/machine-id "$new/root"/etc/ssh/ssh_host_* "$new/root"/etc/apt/sources.list "$new/root"/etc/apt/sources.list.d/*
     : >"$new/root/etc/machine-id"
@@ -153,7 +153,7 @@ hosts_images() {
 # hosts_index FROM TO: copies the deb packages in FROM to TO, and makes TO an apt repository.
 hosts_index() {
     local from=$1 to=$2
-    compgen -G "$from/*.deb" >/dev/null || die "no packages are in $from." "Make them: ./pgbaton packages"
+    compgen -G "$from/*.deb" >/dev/null || die "no packages were found in $from." "Build them: ./pgbaton packages"
     mkdir -p "$to"
     cp "$from"/*.deb "$to/"
     index_packages "$to"
@@ -214,7 +214,7 @@ host_sh() {
 }
 
 host_named() {
-    [[ -n $1 && -e $hosts_folder/$1/address ]] || die "no host '$1' is up." "There are: $(hosts_names | tr '\n' ' ')"
+    [[ -n $1 && -e $hosts_folder/$1/address ]] || die "unknown host '$1'." "Hosts: $(hosts_names | tr '\n' ' ')"
     echo "$1"
 }
 
@@ -314,7 +314,7 @@ hosts_await() {
             ! (host_sh "$name" systemctl --quiet is-active ssh) 2>/dev/null || continue 2
             sleep 0.2
         done
-        die "$name did not come up." "Its console: $hosts_folder/$name/console.log"
+        die "$name did not finish booting." "Console log: $hosts_folder/$name/console.log"
     done
 }
 
@@ -323,5 +323,5 @@ hosts_down() {
     [[ ! -e $hosts_folder/apart ]] || host_end far
     ip netns delete $hosts_network 2>/dev/null || :
     rm -rf --one-file-system -- "$hosts_folder"
-    say "the hosts are gone"
+    say "the hosts have been removed"
 }

@@ -102,7 +102,7 @@ mkdir -p "$work/archive" "$work/base"/{etc/ssl,tmp,var/lib,run,usr/bin,usr/lib/s
 architecture=$(dpkg --print-architecture)
 manifest=''
 
-say "packing (target/images)"
+say "building the images in target/images"
 chmod 1777 "$work/base/tmp"
 install -d -o 999 -g 999 "$work/base/var/lib/postgresql" "$work/base/run/pgbaton" "$work/base/run/postgresql"
 for link in bin sbin lib lib64; do cp -P "/$link" "$work/base/"; done

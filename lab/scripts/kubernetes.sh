@@ -41,7 +41,7 @@ run_tests() {
         grep --line-buffered -E '^\[ERROR\]|Tests run|^\[INFO\] Running|^[^[]' || status=1
     count_tests
     if ((skipped > 0)); then tell_skipped; fi
-    ((tests > 0)) || say "no test has run: see $work/test.log"
+    ((tests > 0)) || say "no tests ran: see $work/test.log"
     echo "$((tests - failed - skipped)) passed, $failed failed, $skipped skipped"
     ((status == 0 && tests > 0 && failed == 0 && skipped == 0))
 }
@@ -69,7 +69,7 @@ demo:1:--keep)
     ;;
 *)
     if [[ $action == test ]]; then
-        usage="usage: ./pgbaton test kubernetes [TESTS]    TESTS: some of $all_tests"
+        usage="usage: ./pgbaton test kubernetes [TESTS]    TESTS: one or more of $all_tests"
     else
         usage="usage: ./pgbaton demo --kubernetes [--keep]"
     fi

@@ -36,11 +36,11 @@ service() {
 for name in "$@"; do
     # A native executable has no JVM, and needs no AOT cache.
     [[ -e $home/services/$name/quarkus-run.jar ]] || continue
-    say "one start of $name, to make all others faster"
+    say "recording the AOT cache of $name, which speeds up its start"
     service "$name"
 done
 
-say "one start of the command"
+say "recording the AOT cache of the pgbaton command"
 mkdir "$learned/data"
 # etcd is unreachable here, so the command waits until the timeout stops it.
 PGBATON_JAVA_OPTIONS="-XX:AOTCacheOutput=$learned/command.aot" PGBATON_ETCD=127.0.0.1:2379 \

@@ -24,8 +24,8 @@ choose_long_tests() {
     long_chosen=() long_left=()
     while read -r subject passed pattern; do
         [[ -n $subject && $subject != '#'* ]] || continue
-        now=$(hash_of_sources "$pattern") || die "lab/long-tests.txt: no source has a path like '$pattern', which $subject stands for." \
-            "Were they moved? Write down where they are now."
+        now=$(hash_of_sources "$pattern") || die "lab/long-tests.txt: no source file matches '$pattern', the pattern of the subject $subject." \
+            "If the files were moved, update the pattern."
         long_sources[$subject]=$now
         if [[ ${1-} == all || $now != "$passed" ]]; then long_chosen+=("$subject"); else long_left+=("$subject"); fi
     done <"$long_tests"
@@ -51,5 +51,5 @@ note_passed() {
         printf '%s\n' "$line"
     done <"$long_tests" >"$long_tests.new"
     mv "$long_tests.new" "$long_tests"
-    ((${#noted[@]} == 0)) || say "the long tests of ${noted[*]} have passed, which lab/long-tests.txt says now: commit it with your change"
+    ((${#noted[@]} == 0)) || say "the long tests of ${noted[*]} passed, and lab/long-tests.txt was updated: commit it with your change"
 }

@@ -32,10 +32,10 @@ needs() {
         say "these files of $1 need a newer glibc than $newest_glibc, which RHEL 9 has (Debian 12: 2.36, Debian 13: 2.41):"
         sed 's/^/         /' <<<"$newer" >&2
         if [[ -z ${PGBATON_JDK-} ]] || grep -qv ' usr/lib/pgbaton/runtime/' <<<"$newer"; then
-            say "nothing is packed. Build native executables on an older system, or remove them (SERVICE/target/*-runner) to pack jars"
+            say "no packages were built. Build the native executables on an older system, or remove them (SERVICE/target/*-runner) to package jars"
             exit 1
         fi
-        say "the packages will install only where it is. Another JDK, or none in PGBATON_JDK, cures that"
+        say "the packages will install only on systems with that newer glibc. To avoid this, use another JDK or unset PGBATON_JDK"
     fi
     tail -n 1 <<<"$needed" | cut -d' ' -f1
 }
@@ -155,11 +155,11 @@ archive() {
 rm -rf "$out"
 mkdir -p "$work"
 umask 022
-say "a Java runtime of $("$runtime/bin/java" --version | head -n 1)"
+say "bundling the Java runtime $("$runtime/bin/java" --version | head -n 1)"
 command_tree
 services_tree
 kafka_tree
-say "which glibc the files need"
+say "checking which glibc version the files need"
 glibc=$(needs pgbaton)
 glibc_services=$(needs pgbaton-services)
 glibc_kafka=$(needs pgbaton-kafka)
@@ -167,9 +167,9 @@ command_archive
 # Set the final modification times now: the JVM uses an AOT cache only if the jars' times are the same as when it was recorded.
 find "$work" -exec touch --no-dereference --date="@$SOURCE_DATE_EPOCH" {} +
 unshare --net --mount --propagation unchanged bash lab/scripts/learn.sh "$work/pgbaton" "$work/pgbaton-services" "${services[@]}"
-about_services="$about: the services that observe, decide and lead the pools"
-about_kafka="A Kafka broker for pgbaton's events, where there is none yet"
-about_command="$about: the pgbaton command, and all that a database host needs"
+about_services="$about: the services for monitoring, failover and pool routing"
+about_kafka="A Kafka broker for pgbaton's events, for installations without one"
+about_command="$about: the pgbaton command, and everything that a database host needs"
 deb pgbaton "libc6 (>= $glibc), zlib1g, libstdc++6" "$about_command"
 deb pgbaton-services "pgbaton (= $version), adduser | systemd${glibc_services:+, libc6 (>= $glibc_services)}" "$about_services"
 deb pgbaton-kafka "pgbaton-services${glibc_kafka:+, libc6 (>= $glibc_kafka)}" "$about_kafka"

@@ -11,21 +11,21 @@ lacking=77
 
 needs() {
     local tool
-    for tool in "$@"; do command -v "$tool" >/dev/null || { echo "no $tool" && exit $lacking; }; done
+    for tool in "$@"; do command -v "$tool" >/dev/null || { echo "$tool is not installed" && exit $lacking; }; done
 }
 
 # says TEXT COMMAND...: asserts that the command succeeds and prints TEXT.
 says() {
     local text=$1 said
     shift
-    said=$("$@" 2>&1) && [[ $said == *"$text"* ]] || { printf '%s\nshould succeed and say: %s\n%s\n' "$*" "$text" "$said" && exit 1; }
+    said=$("$@" 2>&1) && [[ $said == *"$text"* ]] || { printf '%s\nshould succeed and print: %s\n%s\n' "$*" "$text" "$said" && exit 1; }
 }
 
 # refuses TEXT COMMAND...: asserts that the command fails and prints TEXT.
 refuses() {
     local text=$1 said
     shift
-    ! said=$("$@" 2>&1) && [[ $said == *"$text"* ]] || { printf '%s\nshould fail and say: %s\n%s\n' "$*" "$text" "$said" && exit 1; }
+    ! said=$("$@" 2>&1) && [[ $said == *"$text"* ]] || { printf '%s\nshould fail and print: %s\n%s\n' "$*" "$text" "$said" && exit 1; }
 }
 
 # Sets COMMAND_URL and COMMAND_SHA256 to the command archive that was just built, as a user would.
@@ -80,7 +80,7 @@ should_have_a_checksum_of_each_file_of_a_release() {
     sha256sum --check --strict SHA256SUMS
     diff <(cut -c67- SHA256SUMS | sort) <(find . -mindepth 1 ! -name SHA256SUMS -printf '%P\n' | sort)
     for kind in 'pgbaton-services_*.deb' 'pgbaton-services-*.rpm' 'pgbaton-images-*.tar' 'pgbaton-command-*.tar.gz'; do
-        compgen -G "$kind" || { echo "there is no $kind" && exit 1; }
+        compgen -G "$kind" || { echo "no file matches $kind" && exit 1; }
     done
 }
 
@@ -91,10 +91,10 @@ should_release_only_the_version_that_the_tag_names() {
     cp "$here/pgbaton" .
     # When, then
     echo '<version>1.2.3-SNAPSHOT</version>' >pom.xml
-    refuses "which is no release's" ./pgbaton dist --jars --tag v1.2.3
+    refuses "which is not a release version" ./pgbaton dist --jars --tag v1.2.3
     echo '<version>1.2.3</version>' >pom.xml
-    refuses 'Its tag is v1.2.3' ./pgbaton dist --jars --tag v1.2.4
-    refuses 'there is no such option' ./pgbaton dist --tag v1.2.3 --jar
+    refuses 'The tag must be v1.2.3' ./pgbaton dist --jars --tag v1.2.4
+    refuses 'unknown option' ./pgbaton dist --tag v1.2.3 --jar
 }
 
 should_unpack_no_command_with_another_checksum() {

@@ -18,12 +18,12 @@ count_tests() {
 }
 
 tell_skipped() {
-    say "skipped:"
+    say "test classes with skipped tests:"
     reports -exec grep -lE '<skipped' {} + | sed 's|.*/TEST-|  |; s|\.xml$||' >&2
 }
 
 tell_failed() {
-    say "what failed, and its first words:"
+    say "failed tests, with the beginning of each error:"
     reports -exec awk '
         /<testcase / { test = $0; sub(/.*<testcase name="/, "", test); sub(/".*/, "", test) }
         /<(failure|error)[ >]/ { class = FILENAME; sub(/.*TEST-/, "", class); sub(/\.xml$/, "", class)
@@ -35,7 +35,7 @@ tell_failed() {
 # Lists the integration test classes that were selected for this run but have no report.
 tell_unrun() {
     local file class
-    say "left:"
+    say "test classes that did not run:"
     while read -r file; do
         class=$(basename "$file" .java)
         if ! reports -name "TEST-*.$class.xml" | grep -q . && ! grep -qE "^@Tag\(\"long-($(IFS='|' && echo "${long_left[*]-}"))\"" "$file"; then
@@ -52,14 +52,14 @@ tell_costs() {
         sed -E 's,^(target/checks/)?([^/]*)/target/test-costs.txt:,\2 ,' |
         awk '{ processor[$1 " " $2] += $3; elapsed[$1 " " $2] += $4; processor[$1 " all"] += $3; elapsed[$1 " all"] += $4 }
             END { for (of in processor) printf "%s %.0f %.0f\n", of, processor[of], elapsed[of] }' | sort -k1,1 -k3,3rn >"$costs"
-    say "processor seconds, with their budget, and seconds in all (every class: $costs):"
+    say "CPU seconds, CPU budget and elapsed seconds (for all classes, see $costs):"
     awk '
         /^#/ { next }
         FILENAME == ARGV[1] { budget[$1 " " $2] = $3; next }
         {
             of = $1 " " $2
             beyond = $2 == "all" && of in budget && $3 > 2 * budget[of]
-            if ($3 >= 5 || of in budget) printf "  %6d %6s %6d  %s%s\n", $3, of in budget ? budget[of] : "-", $4, of, beyond ? ": TOO MUCH" : ""
+            if ($3 >= 5 || of in budget) printf "  %6d %6s %6d  %s%s\n", $3, of in budget ? budget[of] : "-", $4, of, beyond ? ": OVER TWICE THE BUDGET" : ""
             failed += beyond
         }
         END { exit failed > 0 }' "$here/lab/test-budgets.txt" "$costs" >&2

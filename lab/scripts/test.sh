@@ -13,7 +13,7 @@ here=$1 begun=$2 which=${3-}
 . "$here/lab/scripts/long-tests.sh"
 # shellcheck source=test-report.sh
 . "$here/lab/scripts/test-report.sh"
-[[ -z $which || $which == all ]] || die "test $which: there are 'test', 'test kubernetes' and 'test all'." "For some tests only: ./pgbaton mvn -pl MODULE -am verify"
+[[ -z $which || $which == all ]] || die "test $which: unknown argument; use 'test', 'test kubernetes' or 'test all'." "To test one module: ./pgbaton mvn -pl MODULE -am verify"
 # The time limit for the whole run.
 minutes=${PGBATON_TEST_MINUTES:-75}
 [[ $minutes =~ ^[1-9][0-9]{0,4}$ ]] || die "PGBATON_TEST_MINUTES=$minutes: this must be a number of minutes, such as 75."
@@ -32,7 +32,7 @@ choose_long_tests "$which"
 of_labs=() of_model=()
 if ((${#long_left[@]})); then
     of_labs+=("-DexcludedGroups=$(printf 'long-%s\n' "${long_left[@]}" | paste -sd,)")
-    say "left to './pgbaton test all', as their sources have not changed since they passed: the long tests of ${long_left[*]}"
+    say "not running the long tests of ${long_left[*]}: their sources have not changed since they passed. './pgbaton test all' runs them"
 fi
 if [[ " ${long_chosen[*]-} " == *' recovery '* ]]; then of_model+=(-Dmodel.explore=120 -Dmodel.seconds=60); fi
 
@@ -52,11 +52,11 @@ in_time() {
     wait $! || status=$?
     # A signal interrupts only the wait, so keep waiting until the command has exited.
     while kill -0 $! 2>/dev/null; do wait $! || status=$?; done
-    if ((status == 124 || status == 137)); then say "ended after $minutes minutes: $what"; fi
+    if ((status == 124 || status == 137)); then say "stopped at the time limit of $minutes minutes: $what"; fi
     return $status
 }
 
-say "tests on real servers; beside them checks and unit tests"
+say "running the tests on real servers, with checks and unit tests in parallel"
 setsid --wait timeout --kill-after=60 "$(time_left)" "$here/lab/scripts/checks.sh" "$here" "${of_model[@]+"${of_model[@]}"}" &
 checks=$!
 trap 'kill $checks 2>/dev/null' EXIT
@@ -67,20 +67,20 @@ status=${PIPESTATUS[0]}
 if ((status == 124 || status == 137)); then tell_unrun; fi
 
 # Test the entry script's error messages.
-say "trouble: no root, no network, no space"
+say "testing the entry script's error handling (no root, no network, no disk space)"
 trouble=$(in_time "the tests of the entry script" "$here/lab/scripts/trouble-test.sh" "$here") || status=1
 read -r trouble_passed _ trouble_failed _ <<<"${trouble:-0 passed, 1 failed}"
 
-say "checks and unit tests"
+say "waiting for the checks and unit tests"
 wait $checks || {
-    (($? != 124)) || say "ended after $minutes minutes: checks and unit tests"
+    (($? != 124)) || say "stopped at the time limit of $minutes minutes: checks and unit tests"
     status=1
 }
 
 # Test the packages and the playbook on three booted hosts, using the packages that checks.sh built.
 hosts_passed=0 hosts_failed=0
 if ((status == 0)) && hosts_can_boot; then
-    say "three servers that a playbook makes a cluster"
+    say "testing the packages and the playbook on three booted hosts"
     if in_time "the test of the hosts" "$here/target/checks/pgbaton" hosts test; then
         hosts_passed=1
     else
@@ -90,7 +90,7 @@ fi
 
 # The reports of these tests replace those in which they were skipped.
 if [[ $which == all ]]; then
-    say "three Kubernetes nodes"
+    say "running the tests on three Kubernetes nodes"
     find "$here/target/checks" -path '*/target/*-reports/TEST-*.kubernetes.*.xml' -exec grep -q '<skipped' {} \; -delete
     in_time "the tests on Kubernetes" "$here/pgbaton" test kubernetes || status=1
 fi
@@ -107,11 +107,11 @@ failed=$((failed + trouble_failed + hosts_failed + ${pipelines_failed:-0}))
 skipped=$((skipped + ${pipelines_skipped:-0}))
 # shellcheck disable=SC2310 # only its exit status indicates failure
 if ! tell_costs && ((${#long_chosen[@]} == 0)); then
-    say "a module's tests cost too much: make them cheaper, tag those long that prove something rare, or raise its budget in lab/test-budgets.txt and say why"
+    say "a module's tests used more than twice their CPU budget: make them faster, tag tests of rare cases as long, or raise the budget in lab/test-budgets.txt and explain why"
     status=1
 fi
 if ((status == 0 && failed == 0 && tests > 0)); then note_passed "${long_chosen[@]+"${long_chosen[@]}"}"; fi
-if ((status != 0)); then say "not all is well (status $status): see above"; fi
+if ((status != 0)); then say "the test run failed (status $status): see the errors above"; fi
 line="$((tests - failed - skipped)) passed, $failed failed"
 if ((skipped > 0)); then line+=", $skipped skipped"; fi
 echo "$line"

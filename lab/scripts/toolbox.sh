@@ -20,8 +20,8 @@ network_failure+='|Unknown ?[Hh]ost|Network is unreachable|Connection (refused|r
 
 # Sets $toolbox to the root directory to run in ("/" with PGBATON_TOOLBOX=host), and builds the toolbox if it is missing.
 ensure_toolbox() {
-    mkdir -p "$runs" "$cache/data" "$HOME/.m2" 2>/dev/null || die "cannot write to the cache folder $cache." \
-        "Free some space, or name another folder: PGBATON_CACHE=/somewhere ./pgbaton ..."
+    mkdir -p "$runs" "$cache/data" "$HOME/.m2" 2>/dev/null || die "cannot write to the cache directory $cache." \
+        "Free some space, or choose another directory: PGBATON_CACHE=/somewhere ./pgbaton ..."
     if [[ ${PGBATON_TOOLBOX-} == host ]]; then
         toolbox=/
         check_host_packages
@@ -33,7 +33,7 @@ ensure_toolbox() {
     if [[ -e $toolbox/etc/pgbaton-toolbox ]]; then return; fi
     mkdir -p "$cache/toolbox"
     exec 9>"$cache/toolbox/.lock"
-    flock -n 9 || { say "another pgbaton is setting up the toolbox; waiting for it"; flock 9; }
+    flock -n 9 || { say "waiting for another pgbaton process to finish setting up the toolbox"; flock 9; }
     [[ -e $toolbox/etc/pgbaton-toolbox ]] || build_toolbox
     exec 9>&-
 }
@@ -43,7 +43,7 @@ ensure_test_packages() {
     if [[ -n ${PGBATON_TEST_KUBECONFIG-} ]]; then test_packages+=(kubernetes-client); fi
     add_packages "repmgr, a browser, Prometheus, kustomize, Ansible and linters for the tests" "${test_packages[*]}" \
         repmgrd chromium chromedriver kustomize shellcheck pyflakes3 ansible-lint ssh promtool prometheus-alertmanager ${PGBATON_TEST_KUBECONFIG:+kubectl} ||
-        say "this machine lacks what some tests need, so they are skipped; install it: apt-get install ${test_packages[*]}"
+        say "some tests will be skipped because packages are missing; install them: apt-get install ${test_packages[*]}"
 }
 
 # Software that Debian does not package comes from conda-forge: an S3 server, and other major versions of PostgreSQL.
@@ -51,31 +51,31 @@ ensure_s3_server() {
     if from_conda seaweedfs seaweedfs weed; then
         [[ -x $toolbox/usr/bin/weed ]] || ln -sf ../lib/seaweedfs/bin/weed "$toolbox/usr/bin/weed"
     else
-        say "so the tests with an S3 server are skipped"
+        say "the tests that need an S3 server will be skipped"
     fi
 }
 
 ensure_postgres_18() {
-    from_conda postgresql/18 'postgresql=18' postgres || say "so there is no PostgreSQL 18 in the lab"
+    from_conda postgresql/18 'postgresql=18' postgres || say "PostgreSQL 18 will not be available in the lab"
 }
 
 # Installs PostgreSQL 18 for a lab that requires it, or exits before anything is built.
 require_postgres_18() {
     from_conda postgresql/18 'postgresql=18' postgres ||
-        die "this needs PostgreSQL 18, which Debian 13 does not have and which could not be installed." \
-            "It comes from conda-forge, with micromamba on the PATH: https://mamba.readthedocs.io"
+        die "this needs PostgreSQL 18, which Debian 13 does not include and which could not be installed." \
+            "Installing it from conda-forge requires micromamba on the PATH: https://mamba.readthedocs.io"
 }
 
 # PostgreSQL 14 is the oldest version that "pgbaton check" supports.
 ensure_postgres_14() {
-    from_conda postgresql/14 'postgresql=14' postgres || say "so the check is not tested with PostgreSQL 14"
+    from_conda postgresql/14 'postgresql=14' postgres || say "'pgbaton check' will not be tested with PostgreSQL 14"
 }
 
 # Installs the tools that the pipeline scripts call, and the linters: actionlint for GitHub, check-jsonschema for GitLab.
 ensure_pipeline_tools() {
-    add_packages "what the pipelines call" "curl jq" curl jq || say "this machine lacks curl or jq, so the pipelines' scripts are not tested"
-    from_conda actionlint actionlint actionlint || say "so the pipelines for GitHub are not linted"
-    from_conda check-jsonschema check-jsonschema check-jsonschema || say "so the pipelines for GitLab are not linted"
+    add_packages "curl and jq for the pipeline tests" "curl jq" curl jq || say "this machine lacks curl or jq, so the pipeline scripts will not be tested"
+    from_conda actionlint actionlint actionlint || say "the GitHub pipelines will not be linted"
+    from_conda check-jsonschema check-jsonschema check-jsonschema || say "the GitLab pipelines will not be linted"
 }
 
 # asks_for_postgres_18 ARGUMENT...: succeeds if a lab command with these arguments needs PostgreSQL 18.
@@ -92,13 +92,13 @@ from_conda() {
         return 1
     fi
     if ! command -v micromamba >/dev/null; then
-        say "$2 is installed with micromamba (conda-forge), which this machine lacks; install micromamba"
+        say "cannot install $2 from conda-forge: micromamba was not found; install micromamba"
         return 1
     fi
     exec 9>"$cache/toolbox/.lock"
     flock 9
     if [[ ! -x $folder/bin/$3 ]]; then
-        say "toolbox: $2 (once), some seconds"
+        say "toolbox: installing $2 (once, a few seconds)"
         # Remove what an interrupted run has left.
         rm -rf --one-file-system -- "$folder"
         # The installed files contain their own path, so relocate them to the path that they have inside the toolbox.
@@ -107,14 +107,14 @@ from_conda() {
         rm -rf --one-file-system -- "$toolbox/var/cache/micromamba"
     fi
     exec 9>&-
-    ((failed == 0)) || say "$2 could not be installed, its log: $log"
+    ((failed == 0)) || say "$2 could not be installed; see $log"
     return "$failed"
 }
 
 # Installs the tools that download the Java runtime and inspect the files to be packaged.
 ensure_pack_packages() {
-    add_packages "what packages are made with" "${pack_packages[*]}" pip3 readelf unzip ||
-        die "PGBATON_TOOLBOX=host, but this machine lacks what packages are made with." "Install it: apt-get install ${pack_packages[*]}"
+    add_packages "the packaging tools" "${pack_packages[*]}" pip3 readelf unzip ||
+        die "PGBATON_TOOLBOX=host, but this machine lacks the packaging tools." "Install them: apt-get install ${pack_packages[*]}"
 }
 
 # add_packages WHAT "PACKAGE..." COMMAND...: installs the packages if the toolbox lacks any of the commands. With PGBATON_TOOLBOX=host it
@@ -129,7 +129,7 @@ add_packages() {
     flock 9
     if lacks "$@"; then
         use_apt_proxy
-        step "$log" "$what (once), about a minute" \
+        step "$log" "installing $what (once, about a minute)" \
             unshare --mount --propagation private bash -c "$(declare -f install_packages); install_packages \"\$@\"" - "$toolbox" "${packages[@]}"
     fi
     exec 9>&-
@@ -150,16 +150,16 @@ check_host_packages() {
         command -v "$tool" >/dev/null || missing+=("$tool")
     done
     ((${#missing[@]} == 0)) || die "PGBATON_TOOLBOX=host, but this machine lacks: ${missing[*]}" \
-        "Install them (apt-get install ${packages[*]})," "or unset PGBATON_TOOLBOX to have a toolbox of its own in $cache."
+        "Install them (apt-get install ${packages[*]})," "or unset PGBATON_TOOLBOX to let pgbaton set up a toolbox in $cache."
     java -version 2>&1 | grep -qE 'version "(2[5-9]|[3-9][0-9])' || die "PGBATON_TOOLBOX=host, but 'java' is not JDK 25 or later." \
-        "Put one first on the PATH, or unset PGBATON_TOOLBOX."
+        "Put JDK 25 or later first on the PATH, or unset PGBATON_TOOLBOX."
 }
 
 build_toolbox() {
     local free new=$toolbox.new log=$cache/toolbox/setup.log
     free=$(df --output=avail -k "$cache" | tail -n 1)
     ((free > 2500000)) || die "the toolbox needs 2.5 GB; $cache has $((free / 1024)) MB free." \
-        "Free some space, or name another folder: PGBATON_CACHE=/somewhere ./pgbaton ..."
+        "Free some space, or choose another directory: PGBATON_CACHE=/somewhere ./pgbaton ..."
     rm -rf --one-file-system -- "$cache"/toolbox/*.new
     # shellcheck disable=SC2064 # $new must expand now
     trap "rm -rf --one-file-system -- '$new'" EXIT
@@ -167,16 +167,16 @@ build_toolbox() {
     : >"$log"
     ensure_debootstrap "$log"
     use_apt_proxy
-    say "setting up the toolbox in $toolbox (once; some 750 MB to fetch and unpack)"
-    step "$log" "1/3 base system (Debian 13), about half a minute" \
+    say "setting up the toolbox in $toolbox (once; about 750 MB to download and unpack)"
+    step "$log" "1/3 installing the base system (Debian 13), about half a minute" \
         debootstrap --variant=minbase --include=ca-certificates "$suite" "$new"
-    step "$log" "2/3 PostgreSQL 17, Patroni, etcd, PgBouncer, pgpool-II, pgBackRest, JDK 25, about half a minute" \
+    step "$log" "2/3 installing PostgreSQL 17, Patroni, etcd, PgBouncer, pgpool-II, pgBackRest, JDK 25, about half a minute" \
         unshare --mount --propagation private bash -c "$(declare -f install_packages); install_packages \"\$@\"" - "$new" "${packages[@]}"
-    say "toolbox: 3/3 checking"
+    say "toolbox: 3/3 checking the installation"
     local needed
     for needed in usr/lib/postgresql/17/bin/postgres usr/bin/etcd usr/sbin/pgbouncer usr/sbin/pgpool usr/bin/patroni \
         usr/bin/pgbackrest usr/bin/tini usr/bin/javac; do
-        [[ -e $new/$needed ]] || die "the toolbox came out without $needed." "Its log: $log"
+        [[ -e $new/$needed ]] || die "the new toolbox is missing $needed." "Full log: $log"
     done
     date -u +%FT%TZ >"$new/etc/pgbaton-toolbox"
     mv -- "$new" "$toolbox"
@@ -215,7 +215,7 @@ step() {
 
 failed() {
     tail -n 5 "$1" | sed 's/^/         | /' >&2
-    die "$2" "$(advice "$1") Nothing was left half-installed; run it again when mended." "The whole log: $1"
+    die "$2" "$(advice "$1") Nothing was left half-installed. Fix the problem and run the command again." "Full log: $1"
 }
 
 # advice LOG: prints the likely cause and remedy of a failed download or installation, based on its log.
@@ -227,17 +227,17 @@ advice() {
         echo "This machine does not have Debian 13's signing key. Install the package debian-archive-keyring" \
             "from https://packages.debian.org/$suite/debian-archive-keyring, $container"
     elif grep -q 'No such script' "$1"; then
-        echo "This debootstrap is too old to know Debian 13. Install a newer one, $container"
+        echo "This debootstrap is too old to install Debian 13. Install a newer one, $container"
     elif grep -q 'mounted with noexec or nodev' "$1"; then
-        echo "The cache folder is mounted with noexec or nodev. Name another one: PGBATON_CACHE=/somewhere."
+        echo "The cache directory is mounted with noexec or nodev. Choose another one: PGBATON_CACHE=/somewhere."
     elif grep -qE 'Release file .* is (not valid yet|expired)' "$1"; then
-        echo "Is this machine's clock right? It says $(date -u +'%F %T') UTC."
+        echo "Check this machine's clock, which shows $(date -u +'%F %T') UTC."
     elif grep -qE 'Could not get lock|Unable to acquire the dpkg' "$1"; then
         echo "Another program is installing packages on this machine. Wait until it has finished."
     elif grep -qE 'PKIX path|[Cc]ertificate verif(y|ication) failed' "$1"; then
         echo "A server's certificate is not trusted. If a proxy inspects TLS, put its CA certificate into /usr/local/share/ca-certificates."
     elif grep -qE "$network_failure" "$1"; then
-        echo "Is the network (and its proxy: http_proxy) all right?"
+        echo "Check the network connection and the proxy setting (http_proxy)."
     else
         echo "The cause is in the last lines of the log."
     fi

@@ -16,15 +16,15 @@ expect() {
     said=$("$@" 2>&1 </dev/null) || status=$?
     ((status != 0)) || wrong+=" exit status 0;"
     while IFS= read -r -d '|' pattern; do
-        grep -qF -- "$pattern" <<<"$said" || wrong+=" did not say '$pattern';"
+        grep -qF -- "$pattern" <<<"$said" || wrong+=" did not print '$pattern';"
     done <<<"$patterns|"
-    ! grep -qE 'line [0-9]+: |unbound variable|Exception' <<<"$said" || wrong+=" told of its own code;"
+    ! grep -qE 'line [0-9]+: |unbound variable|Exception' <<<"$said" || wrong+=" printed an internal error;"
     ! grep -q "$work" /proc/*/mounts 2>/dev/null || wrong+=" left a mount;"
     if [[ -z $wrong ]]; then
         passed=$((passed + 1))
     else
         failed=$((failed + 1))
-        printf 'trouble-test: %s:%s it said:\n' "$name" "$wrong" >&2
+        printf 'trouble-test: %s:%s output:\n' "$name" "$wrong" >&2
         sed 's/^/  | /' <<<"$said" >&2
     fi
 }
@@ -37,7 +37,7 @@ chmod -R a+rX "$work"
 nobody=(setpriv --reuid=65534 --regid=65534 --clear-groups env "HOME=$work/nobody" PATH=/usr/bin:/bin)
 
 expect "no root and no container tool" \
-    "this needs root on |Run it as root: sudo $work/door/pgbaton|Docker or Podman|--privileged" \
+    "this command needs root on |Run it as root: sudo $work/door/pgbaton|Docker or Podman|--privileged" \
     "${nobody[@]}" "$work/door/pgbaton" demo
 
 # Simulate a machine with few tools. The entry script adds the sbin directories to PATH, so remove that line from the copy.
@@ -45,12 +45,12 @@ mkdir -p "$work/few"
 for tool in bash dirname readlink basename cksum cut uname; do ln -s "$(command -v "$tool")" "$work/few/$tool"; done
 cp -r -- "$work/door" "$work/door-few"
 sed -i '/^PATH=/d' "$work/door-few/lab/scripts/common.sh"
-expect "a tool of the system is missing" \
+expect "a system tool is missing" \
     "the command 'unshare' is missing|util-linux" \
     env "PATH=$work/few" "$work/few/bash" "$work/door-few/pgbaton" demo
 
-expect "a cache folder that cannot be made" \
-    "cannot write to the cache folder /proc/nowhere|PGBATON_CACHE=" \
+expect "a cache directory that cannot be created" \
+    "cannot write to the cache directory /proc/nowhere|PGBATON_CACHE=" \
     env PGBATON_CACHE=/proc/nowhere "$here/pgbaton" toolbox true
 
 expect "a disk too small for the toolbox" \
@@ -60,10 +60,10 @@ expect "a disk too small for the toolbox" \
     - "$work/small" "$here/pgbaton"
 
 expect "no network to fetch the toolbox from" \
-    "Is the network (and its proxy: http_proxy) all right?|run it again when mended|The whole log: $work/cache/toolbox/setup.log" \
+    "Check the network connection and the proxy setting (http_proxy).|Fix the problem and run the command again|Full log: $work/cache/toolbox/setup.log" \
     unshare --net env PGBATON_CACHE="$work/cache" "$here/pgbaton" toolbox true
 [[ -z $(find "$work/cache/toolbox" -mindepth 1 -maxdepth 1 -type d) ]] ||
-    { failed=$((failed + 1)) && echo "trouble-test: no network: a half toolbox was left" >&2; }
+    { failed=$((failed + 1)) && echo "trouble-test: no network: a partial toolbox was left behind" >&2; }
 
 # A fake debootstrap that fails as it would on an older or differently configured machine.
 mkdir -p "$work/old"
@@ -75,7 +75,7 @@ expect "a keyring without Debian 13's key" \
     "does not have Debian 13's signing key|debian-archive-keyring" \
     old_machine "Release signed by unknown key (key id 762F67A0B2C39DE4)"
 expect "a debootstrap that does not know Debian 13" \
-    "too old to know Debian 13" \
+    "too old to install Debian 13" \
     old_machine "No such script: /usr/share/debootstrap/scripts/trixie"
 expect "a failure that has nothing to do with the network" \
     "Tried to extract package|The cause is in the last lines of the log" \
@@ -86,17 +86,17 @@ expect "PostgreSQL 18 without micromamba" \
     bash -c 'here=$1 && . "$1/lab/scripts/common.sh" && . "$1/lab/scripts/toolbox.sh" && toolbox=$2 PATH=$2 && require_postgres_18' \
     - "$here" "$work/few"
 
-expect "a JDK for the packages that is none" \
-    "PGBATON_JDK=$work/few: this is no JDK|unset PGBATON_JDK" \
+expect "a PGBATON_JDK that is not a JDK" \
+    "PGBATON_JDK=$work/few: this is not a JDK|unset PGBATON_JDK" \
     env PGBATON_JDK="$work/few" "$here/pgbaton" packages
 
 # A checkout without the real one's Maven and libraries. The toolbox exists, because the earlier tests ran in it.
 cp -r -- "$here/mvnw" "$here/.mvn" "$here/packages" "$work/door/"
 expect "packages of a clone where nothing was built yet" \
-    "the build failed|no POM in this directory|The whole log: $work/door/target/build.log" \
+    "the build failed|no POM in this directory|Full log: $work/door/target/build.log" \
     env "PGBATON_RUNS=$work/runs" "$work/door/pgbaton" packages
 expect "no network to build with" \
-    "the build failed|Is the network (and its proxy: http_proxy) all right?|The whole log: $work/door/target/build.log" \
+    "the build failed|Check the network connection and the proxy setting (http_proxy).|Full log: $work/door/target/build.log" \
     unshare --net env -u MAVEN_USER_HOME "HOME=$work/home" "PGBATON_CACHE=$cache" "PGBATON_RUNS=$work/runs" "$work/door/pgbaton" status
 
 # Counts the processes in the toolbox (zombies have no root directory), and the shared memory that can outlive its processes.

@@ -39,7 +39,7 @@ replace() {
     kill "$pid"
     tail --pid="$pid" -f /dev/null
     nsenter --target "$(pgrep -x -n etcd)" --net --mount --root --wd "${words[@]}" >>"$log" 2>&1 &
-    grep -q -m 1 'started in' <(timeout 120 tail -n +1 -f "$log") || fail "$instance does not start: $(tail -n 3 "$log")"
+    grep -q -m 1 'started in' <(timeout 120 tail -n +1 -f "$log") || fail "$instance did not start: $(tail -n 3 "$log")"
 }
 
 service() {
@@ -57,7 +57,7 @@ await_writes() {
         (($(wc -l <"$results/acknowledged") < enough)) || return 0
         sleep 0.2
     done
-    fail "nothing is written any more"
+    fail "writes are no longer being acknowledged"
 }
 
 # switch_over older|newer: runs a switchover with that version's command. Retries until pgbaton has restarted the previous primary as a
@@ -69,7 +69,7 @@ switch_over() {
         ! "$1" switchover --author upgrade-test >"$results/switchover.log" 2>&1 || return 0
         sleep 1
     done
-    fail "no switchover: $(tail -n 3 "$results/switchover.log")"
+    fail "the switchover failed: $(tail -n 3 "$results/switchover.log")"
 }
 
 primary() { newer status --json | python3 -c 'import json, sys; print(json.load(sys.stdin)["topology"]["primary"])'; }
@@ -84,9 +84,9 @@ mkdir -p "$before/after/cli"
 for module in health-monitor failover-coordinator pool-configurator; do cp -r "$here/$module/target/quarkus-app" "$before/after/$module"; done
 cp -r "$here"/cli/target/pgbaton-cli-*.jar "$here/cli/target/lib" "$before/after/cli/"
 
-step "its lab"
+step "starting the lab of $commit"
 trap end EXIT
-older lab up >"$results/lab.log" 2>&1 || fail "the lab of $commit does not start: $(tail -n 5 "$results/lab.log")"
+older lab up >"$results/lab.log" 2>&1 || fail "the lab of $commit did not start: $(tail -n 5 "$results/lab.log")"
 connection=$(sed -n 's/.*toolbox psql "\(.*\)"$/\1/p' "$results/lab.log")
 connection=${connection/\$(cat */$(cat "$(sed -n 's/.*(cat \(.*\)).*/\1/p' <<<"$connection")")}
 etcd=$(tr '\0' '\n' <"/proc/$(service coordinator-1)/cmdline" | sed -n 's/^-Dpgbaton.etcd.endpoints=//p')
@@ -100,14 +100,14 @@ older toolbox sh -c 'number=0
     done' "$connection" >"$results/acknowledged" &
 await_writes
 
-step "one service of each kind is this version's"
+step "upgrading one service of each kind"
 for instance in monitor-a coordinator-1 configurator-1; do replace "$instance"; done
 switch_over newer
 await_writes
 switch_over older
 await_writes
 
-step "all are"
+step "upgrading the remaining services"
 for instance in monitor-b monitor-c coordinator-2 coordinator-3 configurator-2; do replace "$instance"; done
 switch_over newer
 await_writes
@@ -117,6 +117,6 @@ await_writes
 stop_client
 older toolbox psql --no-psqlrc --tuples-only --no-align --command='select id from written' "$connection" | sort >"$results/found"
 lost=$(sort "$results/acknowledged" | comm -23 - "$results/found" | wc -l)
-((lost == 0)) || fail "$lost acknowledged writes are lost"
+((lost == 0)) || fail "$lost acknowledged writes were lost"
 newer status
-step "passed: $(wc -l <"$results/acknowledged") writes were acknowledged, and none is lost"
+step "passed: $(wc -l <"$results/acknowledged") writes were acknowledged, and none was lost"
