@@ -53,11 +53,10 @@ class LabStartIT {
                 .isInstanceOfSatisfying(
                         LabFailure.class,
                         e -> {
-                            assertThat(e.what())
-                                    .isEqualTo("coordinator-1 ended while it was starting");
+                            assertThat(e.what()).isEqualTo("coordinator-1 exited during startup");
                             assertThat(e.advice())
                                     .contains("Unrecognized VM option 'NoSuchOption'")
-                                    .contains("The whole log: ")
+                                    .contains("Full log: ")
                                     .contains("coordinator-1.log");
                         });
         assertThat(runsOfThisProcess()).noneMatch(name -> new RunCgroups(name).populated());

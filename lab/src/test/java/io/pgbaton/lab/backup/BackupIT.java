@@ -77,7 +77,7 @@ class BackupIT extends BackupStories {
         List<String> sound =
                 LabAdoption.cli(lab(), "backup", "list")
                         .lines()
-                        .filter(line -> line.endsWith(" sound"))
+                        .filter(line -> line.endsWith(" intact"))
                         .toList();
 
         // Then
@@ -94,7 +94,7 @@ class BackupIT extends BackupStories {
         // Given
         Lab lab = lab();
         LabAdoption.reapply(lab, file -> file.replace("keep: 3", "keep: 3, from: standby"));
-        assertThat(LabAdoption.cli(lab, "backup", "now")).contains("copies the standby ");
+        assertThat(LabAdoption.cli(lab, "backup", "now")).contains("copying the standby ");
         String base = backups(lab).getLast();
         LabAdoption.cli(lab, "switchover");
         Health.await(lab);
@@ -107,10 +107,10 @@ class BackupIT extends BackupStories {
 
         // Then
         assertThat(told)
-                .contains("copies the standby ", " backup " + base + "_")
+                .contains("copying the standby ", " backup " + base + "_")
                 .doesNotContain("primary");
         assertThat(LabAdoption.cli(lab, "backup", "list"))
-                .containsPattern(base + "_\\S+ +incremental +" + base + " .* sound\\R");
+                .containsPattern(base + "_\\S+ +incremental +" + base + " .* intact\\R");
         assertThat(LabAdoption.cli(lab, "drill", "now"))
                 .containsPattern(base + "_\\S+ can be restored");
     }

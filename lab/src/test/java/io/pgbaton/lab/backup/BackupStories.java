@@ -205,7 +205,7 @@ abstract class BackupStories {
         // Then
         assertThat(told)
                 .contains(missing.getFileName().toString().substring(0, 24))
-                .contains("is missing in the repository");
+                .contains("is missing from the repository");
         assertThat(alert(lab, "drill-failed")).isPresent();
         Matcher moment = MOMENT.matcher(told);
         assertThat(moment.find()).isTrue();

@@ -91,7 +91,7 @@ class RestoreInPlaceIT {
                         LabFailure.class,
                         refused ->
                                 assertThat(refused.advice())
-                                        .contains("a restore can lead to any moment since"));
+                                        .contains("the earliest possible recovery target is"));
         assertServes();
     }
 
@@ -117,7 +117,11 @@ class RestoreInPlaceIT {
         String told = restore("--time", first.toString());
 
         // Then
-        assertThat(choices).contains("any moment since", "TAKES ABOUT", "--in-place --time TIME");
+        assertThat(choices)
+                .contains(
+                        "you can restore to any time since",
+                        "ESTIMATED TIME",
+                        "--in-place --time TIME");
         assertThat(told).contains("restored; ");
         assertThat(orders().live()).containsExactly("first");
         assertThat(LAB.topology().epoch().number()).isGreaterThan(1000);
@@ -166,7 +170,7 @@ class RestoreInPlaceIT {
         LabAdoption.cli(LAB.lab(), "restore", "--cancel");
 
         // Then
-        assertThat(told).succeedsWithin(SOON).asString().contains("taken back by ");
+        assertThat(told).succeedsWithin(SOON).asString().contains("canceled by ");
         Commands.run("mv", away.toString(), repository.toString());
         Health.await(LAB.lab());
         assertThat(LAB.topology().epoch()).isGreaterThanOrEqualTo(before.epoch());

@@ -93,8 +93,8 @@ class S3IT {
         String told = backupWithout(s3::revokeKey, "second", s3::grantKey);
 
         // Then
-        assertThat(told).contains("127.0.0.32 refuses the key").contains("pgbackrest.conf");
-        assertThat(LabAdoption.cli(lab, "status")).contains("127.0.0.32 refuses the key");
+        assertThat(told).contains("127.0.0.32 rejects the access key").contains("pgbackrest.conf");
+        assertThat(LabAdoption.cli(lab, "status")).contains("127.0.0.32 rejects the access key");
         catchUp("first", "second");
     }
 
@@ -124,7 +124,7 @@ class S3IT {
         String told = broken(s3::uploading, "backup", "now");
 
         // Then
-        assertThat(told).contains("127.0.0.32:443 does not answer");
+        assertThat(told).contains("127.0.0.32:443 is unreachable");
         assertThat(BackupStories.backups(lab)).isEqualTo(before);
 
         // When
@@ -151,7 +151,7 @@ class S3IT {
                         "--latest");
 
         // Then: pg_control is missing, so PostgreSQL cannot start on the partial copy
-        assertThat(told).contains("127.0.0.32:443 does not answer");
+        assertThat(told).contains("127.0.0.32:443 is unreachable");
         assertThat(data.resolve("global/pg_control")).doesNotExist();
 
         // When

@@ -47,7 +47,8 @@ class CheckIT {
                     .startsWith(
                             "If 10.77.0.1 died now, db2, db3 or db4 could take over. No failover manager was detected, so whether a standby would be promoted automatically is unknown. The last confirmed commits could be lost")
                     .contains("standby of db3", "wal_keep_size is 0")
-                    .containsSubsequence("What is not known", "configuration files", "pg_hba.conf");
+                    .containsSubsequence(
+                            "Could not be determined", "configuration files", "pg_hba.conf");
             assertThat(checked.status()).isEqualTo(3);
             assertThat(db1.sql(nextId)).isEqualTo(before);
             assertThat(db1.log()).content().doesNotContain("pgbaton-check");
@@ -80,7 +81,7 @@ class CheckIT {
             assertThat(servers.check(both).said())
                     .contains(
                             "No confirmed commit would be lost, if db3 is promoted.",
-                            "db2, db3: would wait for no standby once it is promoted");
+                            "db2, db3: would not wait for any standby once it is promoted");
 
             db1.sql(
                     "create database shop",
@@ -99,7 +100,7 @@ class CheckIT {
 
             db2.sql("select pg_promote()");
             Checked split = servers.check("host=10.77.0.2,10.77.0.3 port=5432,5433 user=watcher");
-            assertThat(split.said()).startsWith("The cluster is split");
+            assertThat(split.said()).startsWith("The cluster has a split brain");
             assertThat(split.status()).isEqualTo(1);
         }
     }
@@ -143,18 +144,18 @@ class CheckIT {
             assertThat(checked.said())
                     .startsWith("If 10.77.0.1 died now, db4 could take over.")
                     .containsSubsequence(
-                            "critical 10.77.0.1: confirms no commit now",
+                            "critical 10.77.0.1: commits are blocked",
                             "critical db3: has no line for replication by repl from db2",
                             "warning 10.77.0.1: cannot archive its WAL",
-                            "warning db2: cannot take over at once, since it has its replay paused",
-                            "What is not known",
-                            "10.77.0.1:1: what it is, since it could not be queried")
+                            "warning db2: cannot take over immediately, because it has paused WAL replay",
+                            "Could not be determined",
+                            "10.77.0.1:1: the state of this server, because it could not be queried")
                     .contains(
                             "db4: lacks the logical slot cdc",
-                            "db4: would not start again",
-                            "max_connections is 100, and db4 has 200",
-                            "wal_log_hints is off")
-                    .containsOnlyOnce("would not start again");
+                            "db4: would fail to restart",
+                            "max_connections is 100, but db4 has 200",
+                            "wal_log_hints and data checksums are off")
+                    .containsOnlyOnce("would fail to restart");
         }
     }
 
@@ -230,7 +231,7 @@ class CheckIT {
             assertThat(report.path("primary").asText()).isEqualTo(named.address());
             assertThat(report.path("nodes")).hasSize(1);
             assertThat(report.path("unknown").toString())
-                    .contains("a server of another cluster answers there");
+                    .contains("the server at that address belongs to another cluster");
         }
     }
 
@@ -293,7 +294,7 @@ class CheckIT {
             assertThat(servers.check("host=10.77.0.1 user=watcher").said())
                     .contains(
                             "repmgr is set up, but would promote no standby",
-                            "no repmgrd runs there");
+                            "repmgrd is not running there");
 
             for (Stranger server : List.of(db1, db2, db3)) {
                 server.run(
@@ -313,7 +314,7 @@ class CheckIT {
                     .startsWith(
                             "If db1 died now, db2 could take over. repmgr manages the cluster; whether it would fail over automatically is unknown");
             assertThat(servers.check("host=10.77.0.1 user=watcher").said())
-                    .contains("schema repmgr may not be read");
+                    .contains("may not read schema repmgr");
 
             db1.sql("\\c repmgr", "update repmgr.nodes set location = 'east' where node_id = 1");
             assertThat(servers.check(superuser).said())

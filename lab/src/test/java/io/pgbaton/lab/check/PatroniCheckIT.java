@@ -75,7 +75,7 @@ class PatroniCheckIT {
             assertThat(check(servers).said())
                     .contains(
                             "would restore writes is unknown",
-                            "https://10.77.0.1:8008 has a certificate of an unknown CA",
+                            "https://10.77.0.1:8008 has a certificate from an unknown CA",
                             "--patroni-cacert FILE")
                     .doesNotContain("--patroni URL");
             assertThat(check(servers, "--patroni=https://10.77.0.1:8008").said())

@@ -167,14 +167,14 @@ class PsqlParityIT {
                     ssl_max_protocol_version=TLSv1.2 | | app postgres TLSv1.2
                     ssl_max_protocol_version=TLSv1.2 | PGSSLMINPROTOCOLVERSION=TLSv1.3 | !lower than
                     sslmode=require sslnegotiation=direct | | app postgres TLSv1.3
-                    user=app | PGSSLNEGOTIATION=direct | !needs sslmode
+                    user=app | PGSSLNEGOTIATION=direct | !requires sslmode
                     channel_binding=require | | app postgres TLSv1.3
                     user=hashed | PGCHANNELBINDING=require | !without channel binding
                     user=clear channel_binding=require | | !without channel binding
                     user=trusted channel_binding=require | | !without channel binding
                     host=10.77.0.2 channel_binding=require | | !does not use TLS
                     channel_binding=disable | | app postgres TLSv1.3
-                    channel_binding=required | | !channel_binding is none of
+                    channel_binding=required | | !channel_binding must be one of
                     require_auth=scram-sha-256 | | app postgres TLSv1.3
                     user=clear | PGREQUIREAUTH=scram-sha-256,md5 | !require_auth
                     user=hashed require_auth=!md5 | | !require_auth

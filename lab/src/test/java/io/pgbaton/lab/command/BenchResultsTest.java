@@ -74,7 +74,7 @@ class BenchResultsTest {
         String line = BenchTable.line(1, SPLIT);
 
         // Then
-        assertThat(line).endsWith(" -  BADLY");
+        assertThat(line).endsWith(" -  FAILED");
     }
 
     private static DrillOutcome outcome(Optional<Long> lost, String... writable) {

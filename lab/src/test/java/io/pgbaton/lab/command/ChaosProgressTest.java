@@ -22,9 +22,9 @@ class ChaosProgressTest {
         // Then
         assertThat(progress.after(4, Duration.ofSeconds(50)))
                 .isEqualTo(
-                        "8 of 200 faults in 0 min 50 s, 12.5 s a round, about 20 min 00 s to go");
+                        "8 of 200 faults in 0 min 50 s, 12.5 s per round, about 20 min 00 s to go");
         assertThat(progress.after(1, Duration.ofMinutes(2)))
-                .endsWith("120.0 s a round, about 3 h 18 min to go");
+                .endsWith("120.0 s per round, about 3 h 18 min to go");
     }
 
     @Test

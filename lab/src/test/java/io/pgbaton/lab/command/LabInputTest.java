@@ -56,7 +56,7 @@ class LabInputTest {
                         told -> {
                             assertThat(told.what())
                                     .startsWith("--clusters " + clusters)
-                                    .endsWith(": give a number from 1 to 50");
+                                    .endsWith(": specify a number from 1 to 50");
                             assertThat(told.advice()).isEmpty();
                         });
     }
@@ -78,10 +78,10 @@ class LabInputTest {
     void shouldRefuseAPlaceWhereResultsCannotBeWritten() {
         assertThatThrownBy(() -> JsonFile.check(folder.resolve("none/results.json")))
                 .isInstanceOf(LabFailure.class)
-                .hasMessageContaining(folder.resolve("none") + " is no folder to write in");
+                .hasMessageContaining(folder.resolve("none") + " is not a writable directory");
         assertThatThrownBy(() -> JsonFile.check(folder))
                 .isInstanceOf(LabFailure.class)
-                .hasMessageContaining("is a folder");
+                .hasMessageContaining("is a directory");
     }
 
     @Test

@@ -162,8 +162,8 @@ class QuorumLossIT {
                         ended -> {
                             assertThat(ended.what()).endsWith("status 1");
                             assertThat(ended.advice())
-                                    .contains("etcd has no quorum: nothing is decided")
-                                    .contains("nothing is demoted")
+                                    .contains("etcd has no quorum: pgbaton cannot fail over")
+                                    .contains("demotes no primary")
                                     .contains(node);
                         });
     }

@@ -57,7 +57,7 @@ class ReplicationLoginIT {
         try {
             assertThat(VIEW.refusal(VIEW.standbys().getFirst()))
                     .contains("replication role " + ROLE, "password authentication failed");
-            VIEW.awaitAlert("cannot log in there as the replication role " + ROLE);
+            VIEW.awaitAlert("cannot log in to this node as the replication role " + ROLE);
             Await.until(
                     "a status without a promise",
                     ReadinessView.SOON,
@@ -111,7 +111,8 @@ class ReplicationLoginIT {
 
         // Then
         try {
-            assertThat(VIEW.refusal(to)).contains(other + " cannot log in there", "no answer");
+            assertThat(VIEW.refusal(to))
+                    .contains(other + " cannot log in to this node", "no response");
         } finally {
             CLUSTER.lab().healAll();
         }

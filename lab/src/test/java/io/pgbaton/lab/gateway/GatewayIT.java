@@ -131,23 +131,23 @@ class GatewayIT {
         try (Browser browser = Browser.start()) {
             // Given
             browser.open(URL);
-            browser.await(".headline", before + " takes the writes");
+            browser.await(".headline", before + " is the primary");
 
             // When
             SwitchoverOrder.carryOut(LAB.lab(), before);
 
             // Then
             String after = LAB.topology().primary();
-            browser.await(".headline", after + " takes the writes");
+            browser.await(".headline", after + " is the primary");
             browser.await(".recovery summary", before + " → " + after);
-            browser.await(".events", after + " takes the writes");
+            browser.await(".events", after + " is the primary");
             browser.await(".map .node", after);
             browser.width(390);
             assertThat(browser.run("return document.documentElement.scrollWidth <= innerWidth"))
                     .isEqualTo(true);
             assertThat(browser.complaints()).isEmpty();
             LAB.lab().freeze(GATEWAY);
-            browser.await("#connection", "the gateway does not answer");
+            browser.await("#connection", "the gateway is unreachable");
             LAB.lab().thaw(GATEWAY);
             browser.await("#connection", "live from " + GATEWAY);
         }
@@ -174,7 +174,10 @@ class GatewayIT {
             String opened = "io.pgbaton.alert.opened drill";
             await().atMost(SOON).until(() -> inbox.accepted("drill").equals(List.of(opened)));
             await().atMost(SOON)
-                    .until(() -> LabAdoption.cli(LAB.lab(), "receivers").contains("accepts"));
+                    .until(
+                            () ->
+                                    LabAdoption.cli(LAB.lab(), "receivers")
+                                            .contains("accepting alerts"));
 
             // When
             LAB.lab().kill(GATEWAY);

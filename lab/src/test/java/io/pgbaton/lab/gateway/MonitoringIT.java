@@ -197,7 +197,7 @@ class MonitoringIT {
             String told = LabAdoption.cli(LAB.lab(), "receivers", "test", "am");
 
             // Then
-            assertThat(told).contains("has accepted a test alert");
+            assertThat(told).contains("accepted the test alert");
             assertThat(alerts().findValuesAsText("alertname")).contains("test");
         } finally {
             alertmanager.destroy();

@@ -76,7 +76,7 @@ class OrderedFailoverIT {
         String told = order();
 
         // Then
-        assertThat(told).contains("may be lost: nothing that was acknowledged", "done: failover");
+        assertThat(told).contains("possible data loss: no acknowledged commits", "done: failover");
         assertThat(ADOPTED.writable()).containsExactly(ADOPTED.topology().primary());
         assertThat(recorded(ADOPTED.topology())).contains("forced by ann: the room burns");
         await().atMost(SOON)
@@ -100,7 +100,8 @@ class OrderedFailoverIT {
                 .untilAsserted(
                         () ->
                                 assertThat(order("--dry-run"))
-                                        .contains("MISSING voter", "it could be ordered"));
+                                        .contains(
+                                                "MISSING voter", "a forced failover is possible"));
 
         // Then
         assertThat(ADOPTED.topology()).isEqualTo(before);
@@ -117,11 +118,14 @@ class OrderedFailoverIT {
         lab.start(missing);
 
         // Then
-        assertThat(told.join()).contains("MISSING voter", "at most: unknown", "done: failover");
+        assertThat(told.join()).contains("MISSING voter", "maximum: unknown", "done: failover");
         assertThat(ADOPTED.topology().primary()).isEqualTo(survivor);
         assertThat(ADOPTED.writable()).containsExactly(survivor);
         assertThat(recorded(ADOPTED.topology()))
-                .contains("forced by ann, without the word of " + missing + ": the room burns");
+                .contains(
+                        "forced by ann, accepting the loss of commits that exist only on "
+                                + missing
+                                + ": the room burns");
         lab.reclone(before.primary(), survivor);
     }
 

@@ -132,7 +132,7 @@ class RollingRestartIT {
                                         .contains(
                                                 "lowered from 64 to 32",
                                                 "restart PostgreSQL on " + primary));
-        assertThat(refusal("restart")).contains("nothing was touched");
+        assertThat(refusal("restart")).contains("nothing was changed");
 
         // When
         LabAdoption.cli(lab, "hold", "--reason", "restart of " + primary);

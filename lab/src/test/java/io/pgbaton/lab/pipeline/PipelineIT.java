@@ -69,7 +69,7 @@ class PipelineIT {
             assertThat(applied).contains("cluster orders stored", "blockAfter");
             assertThat(after).isNotEqualTo(before);
             assertThat(measured).contains(after + " is primary in epoch", "gap");
-            assertThat(well).contains(after + " takes the writes");
+            assertThat(well).contains(after + " is the primary");
         } finally {
             LabAdoption.reapply(lab, UnaryOperator.identity());
         }
@@ -85,7 +85,7 @@ class PipelineIT {
             // When, then
             assertThatThrownBy(() -> run("wait"))
                     .isInstanceOf(LabFailure.class)
-                    .hasMessageContaining("automatic failovers are held: new disks");
+                    .hasMessageContaining("automatic failovers are on hold: new disks");
         } finally {
             LabAdoption.cli(lab, "release");
         }

@@ -70,7 +70,7 @@ class WrittenFileTest {
 
         // Then
         assertThat(refused.status()).isEqualTo(1);
-        assertThat(refused.said().getFirst()).startsWith(file + " stays as it is");
+        assertThat(refused.said().getFirst()).startsWith(file + " was not updated");
         assertThat(file).hasContent(theirs);
         assertThat(wanted).hasContent(next);
 
@@ -95,7 +95,8 @@ class WrittenFileTest {
 
         // Then
         assertThat(run.said())
-                .containsExactly(found.toString(), "what stood in it is in " + found + ".before");
+                .containsExactly(
+                        found.toString(), "the previous content was saved in " + found + ".before");
         assertThat(found).hasContent(TEXT);
         assertThat(Path.of(found + ".before")).hasContent("older = yes\n");
     }

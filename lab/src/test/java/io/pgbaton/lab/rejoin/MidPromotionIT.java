@@ -55,7 +55,7 @@ class MidPromotionIT {
         // Then
         Topology after = CLUSTER.topology();
         assertThat(after.primary()).isEqualTo(candidate);
-        assertThat(log(candidate)).contains("was killed while it was being promoted");
+        assertThat(log(candidate)).contains("was killed during its promotion");
         assertThat(ORDERS.rowsOn(CLUSTER.lab().node(candidate))).isEqualTo(ACKNOWLEDGED);
         CLUSTER.lab().restart(primary.name());
         Health.await(CLUSTER.lab());
@@ -87,7 +87,7 @@ class MidPromotionIT {
 
         // Then
         assertThat(CLUSTER.topology().primary()).isEqualTo(before.primary());
-        assertThat(log(candidate)).contains("keeps its data from before");
+        assertThat(log(candidate)).contains("keeps its previous data");
         Health.await(CLUSTER.lab());
         LabAdoption.reapply(CLUSTER.lab(), UnaryOperator.identity());
     }

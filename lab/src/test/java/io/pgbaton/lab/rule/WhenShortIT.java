@@ -66,7 +66,7 @@ class WhenShortIT {
         await("a whole rule", t -> t.rule().n() == 1 && t.rule().voters().size() == 2);
 
         // Then
-        assertThat(told).contains("n = 0: commits wait for none of", "DEGRADED");
+        assertThat(told).contains("asynchronous (n = 0): commits do not wait for", "DEGRADED");
         write();
         assertThat(LabAdoption.cli(lab, "status")).contains("ANY 1 of");
     }

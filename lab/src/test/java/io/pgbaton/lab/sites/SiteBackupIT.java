@@ -33,6 +33,8 @@ class SiteBackupIT {
         assertThatThrownBy(() -> cluster.cli(Site.A, "backup", "now"))
                 .isInstanceOfSatisfying(
                         LabFailure.class,
-                        refusal -> assertThat(refusal.advice()).contains("site a follows"));
+                        refusal ->
+                                assertThat(refusal.advice())
+                                        .contains("site a is the standby site"));
     }
 }

@@ -116,7 +116,7 @@ class MeasureIT {
         assertThat(told).contains("is primary in epoch", "lost     1 of", "by the new primary");
         assertThat(told.lines().toList().getLast())
                 .matches(
-                        "pgbaton: 1 acknowledged write is lost; the gap was \\d+ ms, the limit is 1"
+                        "pgbaton: 1 acknowledged write was lost; the longest gap between commits was \\d+ ms, the limit is 1"
                                 + " ms; \\d+ statements failed, the limit is 0");
     }
 
@@ -144,7 +144,7 @@ class MeasureIT {
         primary().asSuperuser("\\connect orders\nCREATE PUBLICATION everything FOR ALL TABLES;\n");
 
         // When, Then
-        assertOrdersNothing(pool(), "publication everything would have the new table");
+        assertOrdersNothing(pool(), "publication everything would include the test table");
     }
 
     private static void assertOrdersNothing(String door, String why) {
@@ -156,7 +156,10 @@ class MeasureIT {
         String told = failing(door);
 
         // Then
-        assertThat(told).contains(why).endsWith("nothing was ordered").doesNotContain("not-this");
+        assertThat(told)
+                .contains(why)
+                .endsWith("no switchover was requested")
+                .doesNotContain("not-this");
         assertThat(told.lines()).hasSize(1);
         assertThat(ADOPTED.etcd().get(key)).isEqualTo(before);
     }
@@ -164,7 +167,7 @@ class MeasureIT {
     /** Runs a measurement that must exit with status 1, and returns its output. */
     private static String failing(String door, String... options) {
         LabFailure failure = catchThrowableOfType(LabFailure.class, () -> measure(door, options));
-        assertThat(failure).hasMessageContaining("ended with status 1");
+        assertThat(failure).hasMessageContaining("exited with status 1");
         return failure.advice();
     }
 

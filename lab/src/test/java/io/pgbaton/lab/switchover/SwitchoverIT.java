@@ -92,7 +92,7 @@ class SwitchoverIT {
         String could = LabAdoption.cli(lab, "switchover", "--dry-run");
 
         // Then
-        assertThat(could).contains("nothing stands against it");
+        assertThat(could).contains("no blockers for a switchover");
         assertFails("is the primary", "switchover", "--dry-run", "--to", before.primary());
         assertThat(topology()).isEqualTo(before);
     }
@@ -106,7 +106,7 @@ class SwitchoverIT {
             begin(client);
 
             // When
-            assertFails("a transaction does not end: pid", "switchover");
+            assertFails("a transaction is still running: pid", "switchover");
 
             // Then
             client.commit();
@@ -127,7 +127,7 @@ class SwitchoverIT {
     void shouldRollBackWhileALateTransactionOfADirectClientDoesNotEnd() throws SQLException {
         try (Connection early = direct();
                 Connection late = direct()) {
-            assertRolledBack("a transaction does not end: pid", early, late);
+            assertRolledBack("a transaction is still running: pid", early, late);
         }
     }
 
@@ -214,7 +214,7 @@ class SwitchoverIT {
                     SOON,
                     () ->
                             LabAdoption.cli(lab, "switchover", "--dry-run", "--to", to)
-                                    .contains("nothing that is known stands against it"));
+                                    .contains("no known blockers for a switchover"));
 
             // When
             SwitchoverOrder.give(lab, from, to);
@@ -224,7 +224,7 @@ class SwitchoverIT {
             assertThat(ended.state())
                     .as("%s", ended)
                     .isEqualTo(SwitchoverRequest.State.ROLLED_BACK);
-            assertThat(ended.reason()).contains("nobody can follow " + to);
+            assertThat(ended.reason()).contains("no standby can replicate from " + to);
             ADOPTED.assertWritesGoOn(load, from);
         } finally {
             // The candidate keeps its pg_hba.conf even when it is recloned, so restore the file.

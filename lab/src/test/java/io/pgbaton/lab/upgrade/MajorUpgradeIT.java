@@ -197,7 +197,7 @@ class MajorUpgradeIT {
         Await.until("nothing to be left", SOON, () -> order().over());
         superuser("drop table page;");
         grant();
-        assertThat(rehearse()).contains("PostgreSQL 18 takes the schema of orders");
+        assertThat(rehearse()).contains("PostgreSQL 18 accepts the schema of orders");
     }
 
     @Test
@@ -208,7 +208,7 @@ class MajorUpgradeIT {
         pgbaton("major-upgrade", "start", "--to", "18");
         String old = LAB.topology().primary();
         assertThatThrownBy(() -> pgbaton("switchover", "--to", standby(old)))
-                .hasMessageContaining("follows " + old + " alone");
+                .hasMessageContaining("can replicate only from " + old + ",");
         try (LoadClient load = LAB.load()) {
             // When
             LAB.lab().kill(old);
@@ -218,7 +218,8 @@ class MajorUpgradeIT {
             LAB.assertWritesGoOn(load, LAB.topology().primary());
         }
         Await.until("the end of the attempt", SOON, () -> order().state() != State.FOLLOWING);
-        assertThat(order().answer()).contains("took over from " + old, "start again");
+        assertThat(order().answer())
+                .contains("replaced " + old + " as the primary", "start the upgrade again");
         LAB.lab().restart(old);
         Await.until("nothing to be left", SOON, () -> order().over());
         assertThat(slots()).isZero();
@@ -281,7 +282,7 @@ class MajorUpgradeIT {
         superuser("insert into bill values (1, 7); insert into product values (1, 'ABC');");
 
         // Then
-        Await.until("the failure", SOON, () -> status().contains("fails again and again"));
+        Await.until("the failure", SOON, () -> status().contains("keeps failing"));
         onTheOtherSide("alter system reset log_destination;\nselect pg_reload_conf();");
         String complaint = "database orders: relation \"format\" does not exist";
         Await.until("the reason", SOON, () -> status().contains(complaint));
@@ -314,7 +315,7 @@ class MajorUpgradeIT {
                 select pg_replication_origin_session_reset();
                 select pg_replication_origin_drop('copier');
                 """,
-                "lacks some: rows of public.jobs in orders, rows of public.ledger in orders, rows of public.tree in orders;");
+                "rows differ or are missing on the inactive side: rows of public.jobs in orders, rows of public.ledger in orders, rows of public.tree in orders;");
         onBothSides("alter table tree drop seen;");
         superuser("delete from jobs; update only ledger set note = null where id = 1;");
     }
@@ -375,7 +376,7 @@ class MajorUpgradeIT {
         assertThat(status().lines().filter(line -> line.startsWith("switchover")))
                 .singleElement()
                 .asString()
-                .doesNotContain("only one side has", "cannot be compared");
+                .doesNotContain("were made on only one side", "cannot be compared");
     }
 
     /** An operator accepts the differences with {@code --agree}, and the history records that. */
@@ -399,7 +400,8 @@ class MajorUpgradeIT {
 
         // Then
         assertThat(LabAdoption.cli(LAB.lab(), "history", LAB.topology().epoch().toString()))
-                .contains("who agreed to: function public.gross(integer,integer) in orders");
+                .contains(
+                        "who accepted these differences: function public.gross(integer,integer) in orders");
         assertThat(
                         on(
                                 LAB.topology().primary(),

@@ -85,7 +85,7 @@ class UpgradeBackupIT {
                         return segments("orders").last().compareTo(last) > 0;
                     });
             assertThat(cli("restore", "--to", copy(), "--time", before.toString()))
-                    .contains("a copy of orders is in");
+                    .contains("a copy of orders was restored to");
 
             // When
             cli("major-upgrade", "switchback");
@@ -95,7 +95,7 @@ class UpgradeBackupIT {
         // Then
         assertThat(cli("backup", "now", "--incremental"))
                 .contains("in the repository")
-                .doesNotContain("a full one");
+                .doesNotContain("a full backup");
         assertThat(LAB.etcd().get(Key.alert(LabClusterFile.CLUSTER, "archive-behind", "orders")))
                 .isEmpty();
     }

@@ -93,7 +93,7 @@ class MissingPartsIT {
         // Then
         reports.awaitAlert("no-writes", LabClusterFile.CLUSTER);
         assertThat(LabAdoption.cli(lab, "status"))
-                .startsWith("Writes wait for a standby of " + primary)
+                .startsWith("Writes are blocked waiting for a standby of " + primary)
                 .contains("start PostgreSQL on " + String.join(" or ", standbys));
         standbys.forEach(standby -> reports.awaitAlert("standby-missing", standby));
         standbys.forEach(lab::start);
@@ -113,10 +113,10 @@ class MissingPartsIT {
 
         // Then
         reports.awaitAlert("pool-shut", "rw");
-        assertThat(LabAdoption.cli(lab, "status")).contains("lets nobody new in: ");
+        assertThat(LabAdoption.cli(lab, "status")).contains("accepts no new logins: ");
         primary.asSuperuser("ALTER DATABASE orders CONNECTION LIMIT -1");
         reports.awaitResolved("pool-shut", "rw");
-        assertThat(LabAdoption.cli(lab, "status")).doesNotContain("is not known");
+        assertThat(LabAdoption.cli(lab, "status")).doesNotContain("is unknown whether");
     }
 
     private static void awaitStored(Lab lab, String alert) {

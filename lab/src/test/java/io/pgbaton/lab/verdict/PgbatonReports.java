@@ -66,7 +66,7 @@ final class PgbatonReports implements AutoCloseable {
                                                     assertThat(stands.primary()).isEqualTo(primary);
                                                 }));
         assertThat(LabAdoption.cli(lab, "status"))
-                .contains("VERDICT   " + verdict + " about " + primary)
+                .contains("VERDICT   " + verdict + " for " + primary)
                 .contains("docs/refusals.md#" + verdict);
         awaitTold(
                 event ->
