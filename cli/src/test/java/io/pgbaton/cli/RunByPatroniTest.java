@@ -33,7 +33,7 @@ class RunByPatroniTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("orders is run by Patroni", "patronictl restart");
+        assertThat(console.err()).contains("orders is managed by Patroni", "patronictl restart");
     }
 
     @Test

@@ -42,17 +42,17 @@ class AdmissionTest {
         assertThat(console.err())
                 .startsWith(
                         """
-                        pgbaton: cluster order is not stored, since others look after what it names:
-                          pg1 (127.0.0.11:5432) is pg1 of cluster orders; correct the address, or metadata.name
-                          pg2 (127.0.0.12:5432) is pg2 of cluster orders; correct the address, or metadata.name
+                        pgbaton: cluster order was not stored, because it conflicts with other clusters:
+                          pg1 (127.0.0.11:5432) is already node pg1 of cluster orders; correct the address or metadata.name
+                          pg2 (127.0.0.12:5432) is already node pg2 of cluster orders; correct the address or metadata.name
                         """);
         assertThat(console.store.get(Key.spec("order"))).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "127.0.0.21:6432, orders, /etc/b.ini, its database orders is led by cluster orders (pool rw)",
-        "127.0.0.22:6432, users, /etc/pgbouncer/pgbaton.ini, is that of cluster orders (pool rw)"
+        "127.0.0.21:6432, orders, /etc/b.ini, database orders is already routed by cluster orders (pool rw)",
+        "127.0.0.22:6432, users, /etc/pgbouncer/pgbaton.ini, fragment file /etc/pgbouncer/pgbaton.ini is already used by cluster orders (pool rw)"
     })
     void shouldRefuseWhatAnotherClusterLeads(
             String admin, String database, String fragment, String reason) throws IOException {
@@ -61,7 +61,7 @@ class AdmissionTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("pool rw: its ", reason);
+        assertThat(console.err()).contains("pool rw: " + reason);
     }
 
     /**
@@ -86,7 +86,8 @@ class AdmissionTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("this pgpool is led by cluster users (pool rw)");
+        assertThat(console.err())
+                .contains("this pgpool is already managed by cluster users (pool rw)");
     }
 
     @Test
@@ -116,9 +117,9 @@ class AdmissionTest {
         assertThat(console.err())
                 .isEqualTo(
                         """
-                        pgbaton: cluster orders is left as it is, because of the addresses in the file:
-                          pg1 is to be at 127.0.0.12:5432, which is pg2's until now; move one node at a time, and apply the file after each
-                          pg2 is to be at 127.0.0.11:5432, which is pg1's until now; move one node at a time, and apply the file after each
+                        pgbaton: cluster orders is left as it is, because the file's address changes are not allowed:
+                          pg1 would move to 127.0.0.12:5432, which is currently the address of pg2; move one node at a time, and apply the file after each move
+                          pg2 would move to 127.0.0.11:5432, which is currently the address of pg1; move one node at a time, and apply the file after each move
                         """);
         assertThat(console.store.get(Key.spec("orders")).orElseThrow().value().yaml())
                 .isEqualTo(Samples.YAML);
@@ -137,8 +138,8 @@ class AdmissionTest {
         assertThat(exit).isZero();
         assertThat(console.err())
                 .isEqualTo(
-                        "pgbaton: health-monitors run at a of its vantages a, b, c; nothing is failed over"
-                                + " without 2 that agree\n");
+                        "pgbaton: health-monitors are running at a of the vantages a, b, c; an automatic"
+                                + " failover requires 2 vantages to agree\n");
     }
 
     @Test

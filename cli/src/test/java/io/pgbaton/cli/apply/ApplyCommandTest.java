@@ -190,8 +190,8 @@ class ApplyCommandTest {
         assertThat(console.err())
                 .isEqualTo(
                         """
-                        pgbaton: cluster orders is left as it is, because of the nodes that the file has no more:
-                          pg2 takes the writes in epoch 2; it can be removed once another node does
+                        pgbaton: cluster orders is left as it is, because the file removes nodes that are still needed:
+                          pg2 is the primary in epoch 2; it can be removed only after a switchover or failover
                         """);
         assertThat(console.store.get(Key.spec("orders")).orElseThrow().value().yaml())
                 .isEqualTo(Samples.YAML);
@@ -209,7 +209,7 @@ class ApplyCommandTest {
         assertThat(exit).isEqualTo(1);
         assertThat(console.err())
                 .contains(
-                        "without pg3 the rule ANY 1 (\"pg3\") of epoch 2 has 0 voters left, and"
+                        "without pg3 the quorum rule ANY 1 (\"pg3\") of epoch 2 would have 0 voters left, but"
                                 + " commits need 1");
     }
 
@@ -233,7 +233,7 @@ class ApplyCommandTest {
         assertThat(exit).isEqualTo(1);
         assertThat(console.err())
                 .contains(
-                        "without pg1 the rule ANY 1 (\"pg1\") of epoch 3 has 0 voters left, and"
+                        "without pg1 the quorum rule ANY 1 (\"pg1\") of epoch 3 would have 0 voters left, but"
                                 + " commits and a failover need 1");
     }
 
@@ -261,8 +261,8 @@ class ApplyCommandTest {
     /** The journal of epoch 2 is still open, so the latest sealed epoch is 1. */
     @ParameterizedTest
     @CsvSource({
-        "pg1, pg1 takes the writes in epoch 1",
-        "pg2, pg2 is the candidate of a recovery to epoch 2 that is not over"
+        "pg1, pg1 is the primary in epoch 1",
+        "pg2, pg2 is the candidate of a recovery to epoch 2 that is still in progress"
     })
     void shouldRefuseToRemoveWhoARecoveryNeeds(String removed, String reason) throws IOException {
         // Given
@@ -366,7 +366,7 @@ class ApplyCommandTest {
                 .isEqualTo(
                         "pgbaton: spec.credentials.control.passwordFile: "
                                 + password
-                                + ": does not exist; put the password there, mode 0600 (--dry-run"
+                                + ": does not exist; put the password in this file, with mode 0600 (--dry-run"
                                 + " reads it on this host)\n");
     }
 

@@ -59,8 +59,7 @@ class RecoveryConsentTest {
         assertThat(exit).isEqualTo(1);
         assertThat(console.err())
                 .isEqualTo(
-                        "pgbaton: --recover names order, and the file declares orders; nothing was"
-                                + " done\n");
+                        "pgbaton: --recover names order, but the file declares orders; nothing was changed\n");
         assertThat(console.store.get(Key.consent("orders"))).isEmpty();
     }
 

@@ -65,7 +65,7 @@ class EventsCommandTest {
                         """
                         2026-11-21 12:59:00.001Z  orders  primary.judged      pg1: dead: refused twice [a: refused; b: refused]
                         2026-11-21 12:59:00.040Z  orders  recovery.advanced   orders: epoch 2 PROMOTING pg2: at 0/3000148
-                        2026-11-21 12:59:00.120Z  orders  pool.applied        rw: epoch 2, leads to 127.0.0.12:5432, in 2.0 ms
+                        2026-11-21 12:59:00.120Z  orders  pool.applied        rw: epoch 2, routed to 127.0.0.12:5432 in 2.0 ms
                         2026-11-21 12:59:00.121Z  billing  recovery.refused    billing: epoch 3, HELD: held by ann [pg2: ok; pg3: cut]
                         """);
     }

@@ -44,7 +44,7 @@ class AcknowledgeTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("is held by bob: racks");
+        assertThat(console.err()).contains("has a manual hold by bob: racks");
         assertThat(console.store.get(Key.hold("orders"))).isPresent();
     }
 

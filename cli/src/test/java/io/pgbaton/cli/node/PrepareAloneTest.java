@@ -79,7 +79,7 @@ class PrepareAloneTest {
                 .isEqualTo(
                         """
                         pgbaton: pg1 is waiting: another run of node prepare is using its data directory
-                        pgbaton: pg1 starts unchanged: it is a standby; the decider sends it to the primary
+                        pgbaton: pg1 starts unchanged: it is a standby; the coordinator will point it to the primary
                         """);
         assertThat(data.resolve("PG_VERSION")).hasContent("17\n");
     }

@@ -108,7 +108,7 @@ class RestartCommandTest {
 
         // Then
         assertThat(refused).isEqualTo(1);
-        assertThat(console.err()).contains("asked for already, by bob", "restart --cancel");
+        assertThat(console.err()).contains("was already requested by bob", "restart --cancel");
         assertThat(ended).isZero();
         assertThat(request().state()).isEqualTo(State.CANCELLED);
         assertThat(again).isEqualTo(1);
@@ -121,7 +121,8 @@ class RestartCommandTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("no failover-coordinator decides", "it is taken back");
+        assertThat(console.err())
+                .contains("no failover-coordinator is managing", "the request was canceled");
         assertThat(request().state()).isEqualTo(State.CANCELLED);
     }
 

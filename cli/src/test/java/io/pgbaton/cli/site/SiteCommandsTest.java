@@ -97,7 +97,7 @@ class SiteCommandsTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.out()).startsWith("What the sites do is not known");
+        assertThat(console.out()).startsWith("The state of the sites is unknown");
     }
 
     @Test
@@ -132,7 +132,7 @@ class SiteCommandsTest {
         // Then
         assertThat(console.err())
                 .contains(
-                        "site b follows, and a rolling restart is for the site that serves",
+                        "site b is the standby site, but a rolling restart can run only at the active site",
                         "pg2 is at site a");
     }
 }

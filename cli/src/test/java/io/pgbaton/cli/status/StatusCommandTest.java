@@ -78,7 +78,7 @@ class StatusCommandTest {
         assertThat(console.out())
                 .isEqualTo(
                         """
-                        pg2 takes the writes; a commit waits for 1 of 1 standby. pg1 is down (3/3 vantages).
+                        pg2 is the primary; each commit waits for 1 of 1 standby. pg1 is down (3/3 vantages).
                         If pg2 is lost, pg3 takes over.
                         If pg3 is lost, writes wait for it.
 
@@ -182,7 +182,8 @@ class StatusCommandTest {
 
         // Then
         assertThat(console.out())
-                .contains("UPGRADE   PostgreSQL 17 serves, 18 follows it; pgbaton major-upgrade")
+                .contains(
+                        "UPGRADE   PostgreSQL 17 is active, and 18 replicates from it; run pgbaton major-upgrade")
                 .contains("\"majorUpgrade\" : {", "\"serves\" : 17")
                 .doesNotContain("passwordFile");
 
@@ -223,7 +224,7 @@ class StatusCommandTest {
         // Then
         assertThat(console.out())
                 .contains("ANY 1 of pg3, DEGRADED")
-                .contains("paused: orders, leads to 127.0.0.11:5432 instead");
+                .contains("paused: orders, routes to 127.0.0.11:5432 instead");
     }
 
     @Test

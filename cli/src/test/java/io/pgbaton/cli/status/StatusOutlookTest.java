@@ -56,8 +56,8 @@ class StatusOutlookTest {
         // When, then
         assertThat(status())
                 .startsWith("No failover is possible: etcd is behind.")
-                .contains("no standby is promoted")
-                .doesNotContain(PROMISE, "takes the writes");
+                .contains("no standby would be promoted")
+                .doesNotContain(PROMISE, "is the primary");
     }
 
     @Test

@@ -51,7 +51,7 @@ class StatusWaitTest {
         // Then
         assertThat(console.err()).isEmpty();
         assertThat(exit).isZero();
-        assertThat(console.out()).startsWith("pg2 takes the writes").doesNotContain("RECOVERY");
+        assertThat(console.out()).startsWith("pg2 is the primary").doesNotContain("RECOVERY");
     }
 
     @Test
@@ -83,7 +83,7 @@ class StatusWaitTest {
                 Key.pool("orders", "rw"), new AppliedPool(Epoch.FIRST, PRIMARY, "pc", NOW));
 
         // When, then
-        assertNotWell("pool rw is not led to the present primary yet");
+        assertNotWell("pool rw is not routed to the current primary yet");
     }
 
     @Test
@@ -94,7 +94,7 @@ class StatusWaitTest {
         // When, then
         assertNotWell(
                 "node pg3 (standby): streaming (2/3 vantages)",
-                "no health-monitor runs at vantage c");
+                "no health-monitor is running at vantage c");
     }
 
     @Test
@@ -105,7 +105,8 @@ class StatusWaitTest {
         console.store.delete(Key.decider("orders"));
 
         // When, then
-        assertNotWell("automatic failovers are held: new disks", "No failover-coordinator runs");
+        assertNotWell(
+                "automatic failovers are on hold: new disks", "No failover-coordinator is running");
     }
 
     private void assertNotWell(String... reasons) {

@@ -47,7 +47,7 @@ class MeasureTest {
         assertThat(told.has("clients")).isFalse();
         assertThat(console.err())
                 .startsWith("pgbaton: cannot log in through app@pool:6432/shop: ")
-                .endsWith("Connection refused; nothing was ordered\n")
+                .endsWith("Connection refused; no switchover was requested\n")
                 .hasLineCount(1);
         assertThat(console.out() + console.err()).doesNotContain("sesame");
         assertThat(console.store.get(Key.switchover("orders"))).isEmpty();

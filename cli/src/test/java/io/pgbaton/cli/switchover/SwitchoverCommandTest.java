@@ -177,7 +177,7 @@ class SwitchoverCommandTest {
         // Then
         assertThat(exit).isZero();
         assertThat(asked().state()).isEqualTo(State.CANCELLED);
-        assertThat(asked().reason()).isEqualTo("taken back by bob");
+        assertThat(asked().reason()).isEqualTo("canceled by bob");
     }
 
     @Test
@@ -203,7 +203,7 @@ class SwitchoverCommandTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("asked for already, by ann");
+        assertThat(console.err()).contains("was already requested by ann");
     }
 
     @Test
@@ -213,7 +213,8 @@ class SwitchoverCommandTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("no failover-coordinator decides", "taken back");
+        assertThat(console.err())
+                .contains("no failover-coordinator is managing", "the request was canceled");
         assertThat(asked().state()).isEqualTo(State.CANCELLED);
     }
 

@@ -58,7 +58,7 @@ class StepCommandTest {
                         """
                         the PostgreSQL 17 data will be deleted on: pg1, pg2, pg3
                         you cannot switch back afterwards
-                        cluster orders: PostgreSQL 18 serves; the upgrade is over
+                        cluster orders: PostgreSQL 18 is active; the upgrade has ended
                         """);
     }
 
@@ -72,7 +72,7 @@ class StepCommandTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("PostgreSQL 17 serves still");
+        assertThat(console.err()).contains("PostgreSQL 17 is still active");
         assertThat(console.questions).isEmpty();
     }
 

@@ -43,7 +43,7 @@ class UpgradeStatusCommandTest {
         assertThat(console.out())
                 .isEqualTo(
                         """
-                        cluster orders: PostgreSQL 17 serves, 18 follows it; pgbaton major-upgrade switchover has it serve
+                        cluster orders: PostgreSQL 17 is active, and 18 replicates from it; run pgbaton major-upgrade switchover to activate the new version
                         lag         3 MB
                         same rows   in 211 of 215 tables
                         switchover  can be run now
@@ -72,7 +72,8 @@ class UpgradeStatusCommandTest {
         // Then
         assertThat(exit).isZero();
         assertThat(console.out())
-                .startsWith("cluster orders: PostgreSQL 17 serves, 18 is being made; pg3-18 copies")
+                .startsWith(
+                        "cluster orders: PostgreSQL 17 is active, and the servers for 18 are being created; pg3-18 copies")
                 .contains("switchover  cannot be run now: pg2 cannot be asked: refused")
                 .contains("pg3-18    43 %  copies pg3")
                 .contains("pg1-18       -  has not started")
@@ -95,8 +96,9 @@ class UpgradeStatusCommandTest {
 
         // Then
         assertThat(console.out())
-                .startsWith("cluster orders: PostgreSQL 17 serves, 18 is being made\n")
-                .contains("18 is being made; " + trouble);
+                .startsWith(
+                        "cluster orders: PostgreSQL 17 is active, and the servers for 18 are being created\n")
+                .contains("the servers for 18 are being created; " + trouble);
     }
 
     private void building(String answer) {

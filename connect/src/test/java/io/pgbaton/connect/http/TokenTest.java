@@ -60,7 +60,8 @@ class TokenTest {
         Path missing = folder.resolve("missing");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Token(missing))
-                .withMessage(missing + ": does not exist; put the token there, mode 0600");
+                .withMessage(
+                        missing + ": does not exist; put the token in this file, with mode 0600");
 
         Files.writeString(file, "two words\n");
         assertThatIllegalArgumentException()

@@ -70,14 +70,14 @@ class ConnectionOptionsTest {
             delimiter = '|',
             textBlock =
                     """
-                    passwordFile: /run/secrets/control | sslmode: verify_full | "verify_full" is unknown; write disable or allow or
-                    passwordFile: /run/secrets/control | sslmode: verify-full | sslrootcert: is missing, and verify-full needs it
-                    passwordFile: /run/secrets/control | sslcert: /a          | sslkey: is missing; sslcert and sslkey go together
+                    passwordFile: /run/secrets/control | sslmode: verify_full | "verify_full" is unknown; use disable or allow or
+                    passwordFile: /run/secrets/control | sslmode: verify-full | sslrootcert: is missing, but sslmode verify-full requires it
+                    passwordFile: /run/secrets/control | sslcert: /a          | sslkey: is missing; sslcert and sslkey must be set together
                     passwordFile: /run/secrets/control | sslrootcet: /a       | did you mean sslrootcert?
-                    passFile: /etc/pgbaton/pgpass      | sslpassword: a       | would stand readable in etcd
+                    passFile: /etc/pgbaton/pgpass      | sslpassword: a       | would be stored in plain text in etcd
                     passFile: /etc/pgbaton/pgpass      | application_name: a  | unknown key
                     passFile: /etc/pgbaton/pgpass      | sslmode: full        | "full" is unknown
-                    passFile: /etc/pgbaton/pgpass      | sslcert: ""          | write a value that is not empty
+                    passFile: /etc/pgbaton/pgpass      | sslcert: ""          | use a non-empty value
                     """)
     void shouldRefuse(String role, String options, String reason) {
         // Given

@@ -62,7 +62,7 @@ class PgDialerTest {
         assertThat(refused.kind()).isEqualTo(NodeException.Kind.NOT_DIALLED);
         assertThat(refused)
                 .hasMessage(
-                        "no password for pgbaton: %s: is open to group or world (rw-r--r--); run: chmod 0600 %s",
+                        "no password for pgbaton: %s: has group or world access (rw-r--r--); run: chmod 0600 %s",
                         file, file);
     }
 
@@ -78,7 +78,7 @@ class PgDialerTest {
         assertThat(refused.kind()).isEqualTo(NodeException.Kind.NOT_DIALLED);
         assertThat(refused)
                 .hasMessage(
-                        "no password for pgbaton: %s: does not exist; put the password there, mode 0600",
+                        "no password for pgbaton: %s: does not exist; put the password in this file, with mode 0600",
                         file);
     }
 

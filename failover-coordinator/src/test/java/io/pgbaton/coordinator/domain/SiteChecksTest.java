@@ -66,8 +66,7 @@ class SiteChecksTest {
 
         // Then
         assertThat(forced(returning, true).getLast().detail()).startsWith("unknown");
-        assertThat(report.told(Sights.NOON))
-                .endsWith("until when its data are complete is not known.");
+        assertThat(report.told(Sights.NOON)).endsWith("its replication lag is unknown.");
         assertThat(SiteReports.behind(report, returning.now().spec(), AT_A)).hasSize(2);
     }
 
@@ -84,10 +83,10 @@ class SiteChecksTest {
                 .containsExactly("pg4 (follows, complete until 2026-12-01T11:58:59Z)");
         assertThat(before.told(Sights.NOON))
                 .isEqualTo(
-                        "Site a serves. Site b follows; its data are complete until 2026-12-01T11:59:56Z, 4 s behind.");
+                        "Site a is active. Site b is the standby site; its data is complete up to 2026-12-01T11:59:56Z, 4 s behind.");
         assertThat(gone.completeUntil()).isEqualTo(before.completeUntil());
         assertThat(before.told(Sights.NOON.plusSeconds(31)))
-                .startsWith("What the sites do is not known");
+                .startsWith("The state of the sites is unknown");
     }
 
     @Test

@@ -66,7 +66,9 @@ class ForcedFailoversTest {
         // Then
         assertThat(executed).isPresent();
         Journal open = fixture.book.open().orElseThrow();
-        assertThat(open.reason()).isEqualTo("forced by ann, without the word of pg3: it burns");
+        assertThat(open.reason())
+                .isEqualTo(
+                        "forced by ann, accepting the loss of commits that exist only on pg3: it burns");
         assertThat(order().orders(open.epoch())).isTrue();
     }
 

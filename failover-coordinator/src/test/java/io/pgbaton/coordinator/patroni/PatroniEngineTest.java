@@ -100,7 +100,7 @@ class PatroniEngineTest {
                 .filteredOn(RecoveryCompleted.class::isInstance)
                 .singleElement()
                 .extracting(event -> Story.of(event).orElseThrow())
-                .isEqualTo("pg2 takes the writes, 3600000 ms after the failover began.");
+                .isEqualTo("pg2 is the primary, 3600000 ms after the failover started.");
     }
 
     /** A paused Patroni never elects a new leader, so waiting before the alert would not help. */

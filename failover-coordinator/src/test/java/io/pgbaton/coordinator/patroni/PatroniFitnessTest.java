@@ -32,7 +32,7 @@ class PatroniFitnessTest {
                 .containsExactly(
                         Defect.unfit(
                                 Defect.CLUSTER,
-                                "Patroni is paused (maintenance mode), and replaces no dead leader:"
+                                "Patroni is paused (maintenance mode), and will not replace a failed leader:"
                                         + " patronictl resume shop"));
     }
 
@@ -50,7 +50,7 @@ class PatroniFitnessTest {
                 .containsExactly(
                         Defect.weak(
                                 "pg2",
-                                "waits for a restart (max_connections): patronictl restart shop"
+                                "has a pending restart (max_connections): patronictl restart shop"
                                         + " pg2"));
     }
 
@@ -65,7 +65,7 @@ class PatroniFitnessTest {
                 .singleElement()
                 .extracting(Defect::text)
                 .asString()
-                .startsWith("no other member may lead")
+                .startsWith("no other member is promotable")
                 .endsWith("patronictl reload shop");
     }
 
@@ -80,7 +80,7 @@ class PatroniFitnessTest {
                 .singleElement()
                 .extracting(Defect::text)
                 .asString()
-                .endsWith("start Patroni on another one");
+                .endsWith("start Patroni on another node");
     }
 
     @Test

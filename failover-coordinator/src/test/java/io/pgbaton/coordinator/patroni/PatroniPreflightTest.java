@@ -54,7 +54,7 @@ class PatroniPreflightTest {
                 .isEqualTo(
                         "pg2 is not among the primary's walsenders; pg3 has the tag nofailover or a failover_priority of 0");
         assertThat(objections("pg1")).isEqualTo("pg1 is the primary");
-        assertThat(objections("pg9")).isEqualTo("pg9 is no member that runs");
+        assertThat(objections("pg9")).isEqualTo("pg9 is not a running Patroni member");
     }
 
     @Test

@@ -68,7 +68,7 @@ class ForcedRecoveryTest {
                         journal ->
                                 assertThat(journal.reason())
                                         .isEqualTo(
-                                                "forced by ann, without the word of r3: it"
+                                                "forced by ann, accepting the loss of commits that exist only on r3: it"
                                                         + " burns"));
         assertThat(fixture.told)
                 .hasAtLeastOneElementOfType(RecoveryStarted.class)

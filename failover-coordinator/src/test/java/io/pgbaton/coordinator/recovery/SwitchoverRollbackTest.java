@@ -96,7 +96,7 @@ class SwitchoverRollbackTest {
         Outcome outcome = fixture.begin();
 
         // Then
-        assertThat(why(outcome)).contains("before what the old primary had flushed");
+        assertThat(why(outcome)).contains("but the old primary had flushed up to");
         fixture.assertTakenBack();
     }
 

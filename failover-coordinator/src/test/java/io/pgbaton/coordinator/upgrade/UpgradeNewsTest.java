@@ -27,7 +27,8 @@ class UpgradeNewsTest {
         Optional<UpgradeAdvanced> done = news(begun, begun.in(State.FOLLOWING, null));
 
         // Then
-        assertThat(first.orElseThrow().text()).endsWith("18 is being made; pg2-18 copies pg2");
+        assertThat(first.orElseThrow().text())
+                .endsWith("the servers for 18 are being created; pg2-18 copies pg2");
         assertThat(step).isEmpty();
         assertThat(done.orElseThrow().state()).isEqualTo("FOLLOWING");
         assertThat(done.orElseThrow().serves()).isEqualTo(17);

@@ -116,7 +116,9 @@ class RollingRestartsTest {
         // Then
         assertThat(request().state()).isEqualTo(State.REFUSED);
         assertThat(request().answer())
-                .contains("PostgreSQL 18 follows pg1 alone", "pgbaton major-upgrade cancel");
+                .contains(
+                        "the PostgreSQL 18 servers can replicate only from pg1",
+                        "pgbaton major-upgrade cancel");
     }
 
     @Test

@@ -31,7 +31,8 @@ class NodeSurveyTest {
         // When, Then
         assertThatThrownBy(() -> survey.plan(spec(file), null))
                 .isInstanceOf(UnusablePasswordFile.class)
-                .hasMessage(file + ": does not exist; put the password there, mode 0600");
+                .hasMessage(
+                        file + ": does not exist; put the password in this file, with mode 0600");
     }
 
     @Test

@@ -47,7 +47,7 @@ class DraftTest {
         assertThat(draft.next())
                 .singleElement()
                 .asString()
-                .startsWith("spec.nodes: a cluster has at least two nodes");
+                .startsWith("spec.nodes: a cluster needs at least two nodes");
     }
 
     private static ClusterSpec read(Scene scene) {
