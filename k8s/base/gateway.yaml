@@ -68,7 +68,7 @@ spec:
             defaultMode: 0400
             sources:
               - secret: { name: pgbaton-receivers, optional: true }
-              # The first release stored the receiver's files in this secret.
+              # Version 0.2.0 stored the receiver's files in this secret.
               - secret:
                   name: pgbaton-passwords
                   optional: true

@@ -1,9 +1,9 @@
-# For upgrading from the first release, which had no TLS: every component offers TLS, but none requires it yet. Apply an overlay with this
+# For upgrading from version 0.2.0, which had no TLS: every component offers TLS, but none requires it yet. Apply an overlay with this
 # component, wait for all rollouts to finish, and then apply the overlay without it.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
-  # A pod of the first release can no longer switch over when it is stopped. An operator does that, and deletes each pod manually.
+  # A pod of version 0.2.0 can no longer switch over when it is stopped. An operator does that, and deletes each pod manually.
   - target: { kind: StatefulSet, name: postgres }
     patch: |
       - { op: add, path: /spec/updateStrategy, value: { type: OnDelete, rollingUpdate: null } }
