@@ -17,11 +17,11 @@
 
   <modules>
     <module>events</module>
-    <module>cluster</module>
-    <module>connect</module>
-    <module>backup</module>
-    <module>operations</module>
-    <module>http</module>
+    <module>libs/cluster</module>
+    <module>libs/connect</module>
+    <module>libs/backup</module>
+    <module>libs/operations</module>
+    <module>libs/http</module>
     <module>health-monitor</module>
     <module>failover-coordinator</module>
     <module>pool-configurator</module>

@@ -29,12 +29,12 @@ ensure_built() {
 forget_removed_sources() {
     local kind folder class name
     for kind in classes:main test-classes:test; do
-        for folder in "$here"/*/target/"${kind%:*}"/io; do
+        for folder in "$here"/{,libs/}*/target/"${kind%:*}"/io; do
             [[ -d $folder ]] || continue
             while read -r class; do
                 name=${class#"${folder%/io}"/}
                 [[ ! -e ${folder%/target/*}/src/${kind#*:}/java/${name%.class}.java ]] || continue
-                rm -rf -- "$here"/*/target/{classes,test-classes}
+                rm -rf -- "$here"/{,libs/}*/target/{classes,test-classes}
                 return
             done < <(find "$folder" -name '*.class' ! -name '*$*' ! -name package-info.class)
         done
@@ -54,7 +54,7 @@ build_failed() {
 newer_sources() {
     find "$here" -maxdepth 5 -name target -prune -o \
         \( -name pom.xml -o -path '*/src/main*' \) -newer "$1" -print -quit
-    find "$here"/*/src/main -newer "$1" -print -quit 2>/dev/null
+    find "$here"/{,libs/}*/src/main "$here/share" -newer "$1" -print -quit 2>/dev/null
 }
 
 # Reduces Maven's log to one progress line per module, and one per 200 downloads.

@@ -21,10 +21,10 @@ scripts() {
     # SC2034 and SC2154 are excluded because the entry script's files share variables, which ShellCheck cannot see in a single file.
     [[ ! -x $toolbox/usr/bin/shellcheck ]] ||
         "$copy/pgbaton" toolbox shellcheck --severity=warning --exclude=SC2034,SC2154 --external-sources \
-            --source-path=SCRIPTDIR pgbaton lab/scripts/*.sh lab/kubernetes/{kube,*.sh} k8s/make-secrets k8s/images/* \
+            --source-path=SCRIPTDIR pgbaton lab/scripts/*.sh release/*.sh lab/kubernetes/{kube,*.sh} k8s/make-secrets k8s/images/* \
             pipelines/{common.sh,get-command,check,apply,wait,measure,approved} \
             ansible/roles/written/files/write.sh packages/pgbaton/usr/bin/pgbaton packages/pgbaton-services/usr/lib/pgbaton/service packages/pgbaton-kafka/usr/lib/pgbaton/kafka-broker \
-            cluster/src/main/resources/io/pgbaton/cluster/backup/pgbaton-archive
+            share/pgbaton-archive
 }
 
 python_sources() { [[ ! -x $toolbox/usr/bin/pyflakes3 ]] || "$copy/pgbaton" toolbox pyflakes3 lab/kubernetes/node; }
@@ -41,7 +41,7 @@ maven() { "$copy/pgbaton" mvn -B -Dstyle.color=never "$@"; }
 
 code() { maven --fail-at-end -DskipITs "$@" verify; }
 
-archive() { "$copy/pgbaton" toolbox unshare --net lab/scripts/archive-test.sh "$copy/target/packages"; }
+archive() { "$copy/pgbaton" toolbox unshare --net release/archive-test.sh "$copy/target/packages"; }
 
 pipelines() { "$copy/pgbaton" toolbox lab/scripts/pipelines-test.sh "$copy" >target/pipelines-test.txt; }
 

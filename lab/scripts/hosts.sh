@@ -1,8 +1,8 @@
 # Runs Debian hosts on this machine, each booted with systemd in its own namespaces, to test what needs a whole system: packages, systemd
 # units and playbooks. The hosts share one network, which is isolated from this machine's.
 # shellcheck shell=bash
-# shellcheck source=lab/scripts/repository.sh
-. "$here/lab/scripts/repository.sh"
+# shellcheck source=release/repository.sh
+. "$here/release/repository.sh"
 
 hosts_suite=trixie
 # The packages of a freshly installed server.

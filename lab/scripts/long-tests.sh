@@ -12,7 +12,7 @@ declare -A long_sources=()
 # not a change. Fails if no file matches.
 hash_of_sources() {
     local file files
-    cd -- "$here" && files=$(find -- */src -type f | grep -E "$1") || return 1
+    cd -- "$here" && files=$(find -- {,libs/}*/src share -type f | grep -E "$1") || return 1
     while read -r file; do
         sed -E '/^(package|import) /d' "$file" | sha256sum
     done <<<"$files" | LC_ALL=C sort | sha256sum | cut -c1-16

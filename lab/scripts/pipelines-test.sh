@@ -88,7 +88,7 @@ should_release_only_the_version_that_the_tag_names() {
     # Given
     mkdir lab
     cp -r "$here/lab/scripts" lab/
-    cp "$here/pgbaton" .
+    cp -r "$here/pgbaton" "$here/release" .
     # When, then
     echo '<version>1.2.3-SNAPSHOT</version>' >pom.xml
     refuses "which is not a release version" ./pgbaton dist --jars --tag v1.2.3

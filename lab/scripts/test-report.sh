@@ -48,8 +48,8 @@ tell_unrun() {
 # machines differ, but not by that much.
 tell_costs() {
     local costs=$here/target/test-costs.txt
-    (cd -- "$here" && grep -s '' -- */target/test-costs.txt target/checks/*/target/test-costs.txt) |
-        sed -E 's,^(target/checks/)?([^/]*)/target/test-costs.txt:,\2 ,' |
+    (cd -- "$here" && grep -s '' -- {,target/checks/}{,libs/}*/target/test-costs.txt) |
+        sed -E 's,^(target/checks/)?(libs/)?([^/]*)/target/test-costs.txt:,\3 ,' |
         awk '{ processor[$1 " " $2] += $3; elapsed[$1 " " $2] += $4; processor[$1 " all"] += $3; elapsed[$1 " all"] += $4 }
             END { for (of in processor) printf "%s %.0f %.0f\n", of, processor[of], elapsed[of] }' | sort -k1,1 -k3,3rn >"$costs"
     say "CPU seconds, CPU budget and elapsed seconds (for all classes, see $costs):"

@@ -32,7 +32,7 @@ expect() {
 # Copy only the entry script and its files, to a place that all users can read.
 mkdir -p "$work/door/lab"
 cp -r -- "$here/lab/scripts" "$work/door/lab/"
-cp -- "$here/pgbaton" "$work/door/"
+cp -r -- "$here/pgbaton" "$here/release" "$work/door/"
 chmod -R a+rX "$work"
 nobody=(setpriv --reuid=65534 --regid=65534 --clear-groups env "HOME=$work/nobody" PATH=/usr/bin:/bin)
 

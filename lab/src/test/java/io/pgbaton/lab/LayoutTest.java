@@ -45,7 +45,7 @@ class LayoutTest {
 
         @Override
         public Set<Location> get(Class<?> test) {
-            try (Stream<Path> folders = Files.list(Path.of("..").toAbsolutePath().normalize())) {
+            try (Stream<Path> folders = Files.walk(Path.of("..").toAbsolutePath().normalize(), 2)) {
                 return folders.map(folder -> folder.resolve("target/classes"))
                         .filter(Files::isDirectory)
                         .map(Location::of)

@@ -101,8 +101,7 @@ public record ArchiveRepository(RunFolder run) {
 
     private void writeScript() {
         try (InputStream script =
-                ArchiveRepository.class.getResourceAsStream(
-                        "/io/pgbaton/cluster/backup/pgbaton-archive")) {
+                ArchiveRepository.class.getResourceAsStream("/io/pgbaton/share/pgbaton-archive")) {
             write("pgbaton-archive", new String(script.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new LabFailure("cannot read pgbaton-archive", "Build it again.", e);

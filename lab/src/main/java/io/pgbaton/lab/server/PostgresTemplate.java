@@ -129,8 +129,8 @@ record PostgresTemplate(String programs) {
 
     /** Returns the grants for pgbaton's roles, from the same scripts that users run. */
     private static String grants() {
-        return (resource("/io/pgbaton/cluster/grants.sql")
-                        + resource("/io/pgbaton/cluster/backup/grants.sql"))
+        return (resource("/io/pgbaton/share/grants.sql")
+                        + resource("/io/pgbaton/share/grants-backup.sql"))
                 .replace("${control}", Role.CONTROL.user())
                 .replace("${monitor}", Role.MONITOR.user())
                 .replace("${replication}", Role.REPLICATION.user());

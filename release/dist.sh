@@ -1,0 +1,104 @@
+# Builds a release in target/dist: native executables, packages, images, and their checksums.
+# shellcheck shell=bash
+
+# Prints the version in pom.xml: 0.1.0 for a release, 0.1.0-SNAPSHOT before it.
+project_version() {
+    sed -nE 's,^ *<version>([^<]+)</version>.*,\1,p; T; q' "$here/pom.xml"
+}
+
+# dist [--jars] [--tag TAG]
+dist() {
+    local jars='' version
+    # shellcheck source=built.sh
+    . "$here/release/built.sh"
+    version=$(project_version)
+    while (($#)); do
+        case $1 in
+        --jars) jars=1 ;;
+        --tag)
+            [[ $version != *-SNAPSHOT ]] || die "dist --tag ${2-}: pom.xml has the version $version, which is not a release version." \
+                "Remove -SNAPSHOT from the version in all pom.xml files, commit, and tag that commit."
+            [[ ${2-} == "v$version" ]] || die "dist --tag ${2-}: pom.xml has the version $version." "The tag must be v$version."
+            shift
+            ;;
+        *) die "dist $1: unknown option." "usage: ./pgbaton dist [--jars] [--tag vVERSION]" ;;
+        esac
+        shift
+    done
+    [[ -n $jars ]] || docker info >/dev/null 2>&1 || die "native executables are built in a container, but Docker is not reachable." \
+        "Start Docker, or package the services as jars: ./pgbaton dist --jars"
+    cd -- "$here" || exit
+    rm -rf target/dist
+    check_versions "${version%-SNAPSHOT}"
+    # Packages and images use any native executable that is newer than the jars, so remove those of earlier runs.
+    rm -f -- */target/pgbaton-*-runner
+    native_sources
+    [[ -n $jars ]] || native_executables
+    ./pgbaton packages
+    ./pgbaton images
+    gather "$jars"
+}
+
+# Checks the versions that are hard-coded in the command and the image tags. Running the command also builds the project.
+check_versions() {
+    local said
+    said=$(./pgbaton --version)
+    [[ $said == "pgbaton $1" ]] || die "pom.xml has the version $1, but the command reports '$said'." "Update the version in Pgbaton.java in the cli module."
+    grep -qxF "version=$1" release/images.sh || die "pom.xml has the version $1, but the images have a different one." \
+        "Update the version in release/images.sh and in k8s/."
+}
+
+# Runs the native build up to the GraalVM step. This reveals problems that prevent a native build, even with --jars.
+native_sources() {
+    local service file option
+    say "dist: generating the inputs of the native build"
+    ./pgbaton mvn -B -q -Dstyle.color=never -Dquick -Dnative -Dquarkus.native.sources-only=true -Dquarkus.native.container-build=true \
+        -pl "$(IFS=, && echo "${services[*]}")" -am package
+    for service in "${services[@]}"; do
+        for file in "$service"/target/native-sources/{native-image.args,native-builder.image}; do
+            [[ -s $file ]] || die "Quarkus did not write $file." "If Quarkus was upgraded, update native_sources in release/dist.sh."
+        done
+        for option in -march=compatibility -J-Djdk.tls.namedGroups=x25519,secp256r1,secp384r1,secp521r1; do
+            grep -qF -- "$option" "$service/target/native-sources/native-image.args" ||
+                die "$service would be built without $option." "Check the profile 'native' in pom.xml."
+        done
+    done
+}
+
+# Builds the native executables in the GraalVM image that Quarkus specifies, which is based on RHEL 9. In the toolbox they could be linked
+# to newer glibc symbols, and packages.sh rejects files that need a newer glibc than RHEL 9 has.
+native_executables() {
+    local service sources executable
+    for service in "${services[@]}"; do
+        say "dist: building the native executable of $service"
+        sources=$here/$service/target/native-sources
+        # shellcheck disable=SC2016 # expands in the container
+        docker run --rm --network none --user 0:0 --volume "$sources:/project:z" --workdir /project --entrypoint /bin/sh \
+            "$(<"$sources/native-builder.image")" -fc 'native-image $(cat native-image.args)'
+        executable=$sources/pgbaton-$service-$(project_version)-runner
+        [[ -x $executable ]] || die "native-image did not create $executable."
+        mv -- "$executable" "$service/target/"
+    done
+}
+
+# gather JARS: collects the release files in target/dist. Uses hard links, because the packages are also used in their original place.
+gather() {
+    local out=target/dist.new name service files
+    name=$(package_version)-$("$here/pgbaton" toolbox dpkg --print-architecture)
+    rm -rf "$out"
+    mkdir "$out"
+    if [[ -z $1 ]]; then
+        files=$(tar --list --gzip --file "target/packages/pgbaton-$name.tar.gz")
+        for service in "${services[@]}"; do
+            grep -qxF "./usr/lib/pgbaton/services/$service/$service" <<<"$files" ||
+                die "the packages contain the jars of $service instead of its native executable." "A source file may have changed during the build. Run the command again."
+            ln "$service"/target/pgbaton-*-runner "$out/pgbaton-$service-$name"
+        done
+    fi
+    ln -t "$out" target/packages/*.{deb,rpm,tar.gz}
+    ln target/images/pgbaton-images.tar "$out/pgbaton-images-$name.tar"
+    (cd "$out" && sha256sum -- pgbaton* >SHA256SUMS)
+    mv "$out" target/dist
+    say "dist: the release is in target/dist, with the services as $([[ -n $1 ]] && echo jars || echo native executables)"
+    (cd target/dist && du -h -- * | sed 's/^/         /' >&2)
+}
