@@ -13,6 +13,7 @@ import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.drill.RestoredOrders;
+import io.pgbaton.lab.fault.StoppedProcess;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.load.LoadClient;
@@ -193,10 +194,52 @@ class RestoreInPlaceIT {
     }
 
     /**
+     * Recovery stops at the first commit after the target. If that is another session's commit
+     * during the drop, the database has all its files, but is already marked as invalid.
+     */
+    @Test
+    @Tag("long-backup")
+    @Order(5)
+    void shouldRestoreADatabaseIfAnotherSessionCommitsWhileItIsDropped() throws SQLException {
+        // Given
+        await().atMost(SOON).ignoreExceptions().until(() -> backup().contains("in the repository"));
+        PostgresServer primary = LAB.lab().node(LAB.topology().primary());
+        primary.asSuperuser("create database stock");
+        primary.asSuperuser("create table sacrificed ()");
+        Instant target;
+        CompletableFuture<Void> drop;
+        // The drop marks the database as invalid, and then waits for a checkpoint.
+        try (StoppedProcess checkpointer = StoppedProcess.of(checkpointer(primary))) {
+            target = Instant.now();
+            drop = CompletableFuture.runAsync(() -> primary.asSuperuser("drop database stock"));
+            await().atMost(SOON).until(() -> !databases().contains("stock"));
+            primary.asSuperuser("create table during_drop ()");
+        }
+        assertThat(drop).succeedsWithin(SOON);
+
+        // When
+        restore("--time", target.toString());
+
+        // Then
+        assertThat(databases()).contains("stock");
+    }
+
+    private static long checkpointer(PostgresServer server) throws SQLException {
+        try (Connection connection = server.connect(Role.CONTROL, "postgres");
+                Statement statement = connection.createStatement();
+                ResultSet row =
+                        statement.executeQuery(
+                                "select pid from pg_stat_activity where backend_type = 'checkpointer'")) {
+            assertThat(row.next()).isTrue();
+            return row.getLong(1);
+        }
+    }
+
+    /**
      * Simulates a disaster: etcd is empty, two hosts have lost their data, and the third is down.
      */
     @Test
-    @Order(5)
+    @Order(6)
     void shouldHaveTheClusterBackWhereAllIsLost() {
         // Given
         Lab lab = LAB.lab();

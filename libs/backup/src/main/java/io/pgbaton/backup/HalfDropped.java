@@ -8,9 +8,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when the recovery target falls within a {@code DROP DATABASE}: replay has deleted the
- * database's files but stopped before the commit. One commit earlier, the database is still
- * complete.
+ * Thrown when recovery stopped within a {@code DROP DATABASE}: replay has marked the database as
+ * invalid, and may have deleted its files, but stopped before the commit. One commit earlier, the
+ * database is still complete.
  */
 final class HalfDropped extends BackupTrouble {
     private static final long serialVersionUID = 1L;
@@ -22,21 +22,39 @@ final class HalfDropped extends BackupTrouble {
     private static final String INVALID =
             "select datname from pg_database where datconnlimit = -2 order by 1";
 
+    /**
+     * Selects the invalid databases whose drop may have started after the last replayed commit. The
+     * drop's transaction is in {@code xmax}, unless its deletion of the row was not replayed. The
+     * filter only saves restores: going back one commit cannot help for an older drop.
+     */
+    private static final String RECENTLY_INVALID =
+            """
+            select datname from pg_database
+             where datconnlimit = -2
+               and (xmax::text = '0' or age(xmax) <= current_setting('max_connections')::int)""";
+
     private static final int NO_LIMIT = -1;
     private static final int NOBODY = -2;
 
     private final Set<String> databases;
+    private final Set<String> withMissingFiles;
     private final Instant newest;
 
-    private HalfDropped(Set<String> databases, Instant newest) {
+    private HalfDropped(Set<String> databases, Set<String> withMissingFiles, Instant newest) {
         super("the recovery target falls within DROP DATABASE of " + String.join(", ", databases));
         this.databases = databases;
+        this.withMissingFiles = withMissingFiles;
         this.newest = newest;
     }
 
-    /** Returns the databases whose files are missing. */
+    /** Returns the partly dropped databases. */
     Set<String> databases() {
         return databases;
+    }
+
+    /** Returns the partly dropped databases whose files are missing. */
+    Set<String> withMissingFiles() {
+        return withMissingFiles;
     }
 
     /** Returns a recovery target that stops one commit earlier. */
@@ -50,12 +68,19 @@ final class HalfDropped extends BackupTrouble {
      * @param dropped the databases whose files were missing one commit later, which are made valid
      *     again if all their files exist. Other invalid databases stay invalid, because it is
      *     unknown how long they have been so and whether their files are usable
-     * @param newest the time of the copy's last commit, or null to accept missing files instead of
-     *     going back one commit
-     * @throws HalfDropped if an invalid database has missing files
+     * @param newest the time of the copy's last commit, or null to accept invalid databases instead
+     *     of going back one commit
+     * @throws HalfDropped if an invalid database has missing files, or if {@code dropped} is empty
+     *     and a database became invalid shortly before the end of recovery
      */
     static void check(
             CopyServer server, String superuser, Set<String> dropped, @Nullable Instant newest) {
+        Set<String> affected = new TreeSet<>();
+        if (dropped.isEmpty()) {
+            // Read before the updates below, which replace the rows and their xmax.
+            server.ask(superuser, "postgres", RECENTLY_INVALID)
+                    .ifPresent(names -> names.lines().forEach(affected::add));
+        }
         Set<String> lacking = new TreeSet<>();
         for (String database :
                 server.ask(superuser, "postgres", INVALID).orElse("").lines().toList()) {
@@ -71,8 +96,9 @@ final class HalfDropped extends BackupTrouble {
                 limit(server, superuser, database, NOBODY);
             }
         }
-        if (newest != null && !lacking.isEmpty()) {
-            throw new HalfDropped(lacking, newest);
+        affected.addAll(lacking);
+        if (newest != null && !affected.isEmpty()) {
+            throw new HalfDropped(affected, lacking, newest);
         }
     }
 

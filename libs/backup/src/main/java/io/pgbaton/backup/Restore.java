@@ -138,7 +138,7 @@ public record Restore(
         } catch (HalfDropped within) {
             progress.accept(within.getMessage() + "; restoring again to one commit earlier");
             try {
-                return from(tool, data, within.before(), within.databases(), true);
+                return from(tool, data, within.before(), within.withMissingFiles(), true);
             } catch (HalfDropped before) {
                 progress.accept(
                         "restoring to the original target, because these databases were already partly dropped before it: "
@@ -152,7 +152,7 @@ public record Restore(
      * Makes one attempt to restore a copy.
      *
      * @param dropped partly dropped databases to make valid again
-     * @param strict whether a partly dropped database with missing files aborts the attempt
+     * @param strict whether a partly dropped database aborts the attempt
      */
     private Restored from(
             BackupTool tool,
