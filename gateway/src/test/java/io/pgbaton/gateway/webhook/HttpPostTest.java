@@ -436,7 +436,7 @@ class HttpPostTest {
                         .toList();
 
         // Then
-        assertThat(said.get(0)).contains("none: does not exist; put the URL there");
+        assertThat(said.get(0)).contains("none: does not exist; put the URL in this file");
         assertThat(said.get(1)).contains("words has no URL").doesNotContain("ann");
         assertThat(said.get(2)).contains("bad does not contain a valid Standard Webhooks secret");
     }
