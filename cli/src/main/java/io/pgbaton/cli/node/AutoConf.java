@@ -36,6 +36,9 @@ final class AutoConf {
 
     private final Map<String, String> settings = new LinkedHashMap<>();
 
+    /** A setting to write to the file. */
+    record Setting(String name, String value) {}
+
     /** Reads a file. */
     static AutoConf read(Path file) throws IOException {
         return parse(Files.readString(file, StandardCharsets.ISO_8859_1));

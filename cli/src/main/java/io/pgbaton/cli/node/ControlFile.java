@@ -72,14 +72,11 @@ record ControlFile(
      * Returns the settings that this node must raise to replicate from the source. A standby does
      * not start with lower limits than its primary (PostgreSQL, "Hot Standby").
      */
-    List<DataDirectory.Setting> raisedFor(ControlFile source) {
+    List<AutoConf.Setting> raisedFor(ControlFile source) {
         return source.limits().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .filter(limit -> limits.getOrDefault(limit.getKey(), 0) < limit.getValue())
-                .map(
-                        limit ->
-                                new DataDirectory.Setting(
-                                        limit.getKey(), limit.getValue().toString()))
+                .map(limit -> new AutoConf.Setting(limit.getKey(), limit.getValue().toString()))
                 .toList();
     }
 

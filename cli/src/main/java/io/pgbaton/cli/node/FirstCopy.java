@@ -40,7 +40,7 @@ final class FirstCopy {
                 Files.createDirectory(data);
                 created = true;
             }
-            DataDirectory.delete(staging);
+            DataFiles.deleteRecursively(staging);
             taken = binaries.baseBackup(staging, Volumes.NONE, source, spec);
         } catch (IOException e) {
             throw failure(e);
@@ -58,9 +58,9 @@ final class FirstCopy {
 
     /** Deletes the backup, and the data directory if this run created it. */
     void discard() {
-        DataDirectory.delete(staging);
+        DataFiles.deleteRecursively(staging);
         if (created) {
-            DataDirectory.delete(data);
+            DataFiles.deleteRecursively(data);
         }
     }
 
@@ -68,15 +68,15 @@ final class FirstCopy {
      * Makes the backup a standby with these settings, and moves it into place. It keeps the
      * source's other settings and its promise (I12).
      */
-    void install(List<DataDirectory.Setting> settings) {
+    void install(List<AutoConf.Setting> settings) {
         try {
             Path file = staging.resolve(AUTO_CONF);
             AutoConf source = Files.exists(file) ? AutoConf.read(file) : AutoConf.parse("");
             AutoConf conf = source.standbyOf(source);
             settings.forEach(setting -> conf.setText(setting.name(), setting.value()));
-            DataDirectory.write(file, conf.content());
-            DataDirectory.write(staging.resolve(SIGNAL), new byte[0]);
-            DataDirectory.sync(staging);
+            DataFiles.writeAndSync(file, conf.content());
+            DataFiles.writeAndSync(staging.resolve(SIGNAL), new byte[0]);
+            DataFiles.sync(staging);
         } catch (IOException e) {
             throw failure(e);
         }

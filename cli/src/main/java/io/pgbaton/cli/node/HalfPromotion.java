@@ -51,7 +51,7 @@ final class HalfPromotion {
             for (Path history : histories()) {
                 Files.delete(history);
             }
-            directory.signal();
+            directory.createStandbySignal();
         } catch (IOException e) {
             throw new Trouble(
                     "cannot make "

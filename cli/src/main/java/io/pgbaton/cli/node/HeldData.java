@@ -103,13 +103,13 @@ record HeldData(String node, DataDirectory directory, Binaries binaries) {
         if (!String.valueOf(timeline).equals(conf.get(Fork.CHECKED))) {
             conf.set(Fork.CHECKED, String.valueOf(timeline));
             Path next = directory.data().resolve(AUTO_CONF + ".tmp");
-            DataDirectory.write(next, conf.content());
+            DataFiles.writeAndSync(next, conf.content());
             Files.move(next, directory.data().resolve(AUTO_CONF), StandardCopyOption.ATOMIC_MOVE);
-            DataDirectory.sync(directory.data());
+            DataFiles.sync(directory.data());
         }
     }
 
     private AutoConf autoConf() {
-        return DataDirectory.autoConf(directory.data());
+        return DataFiles.readAutoConf(directory.data());
     }
 }

@@ -77,7 +77,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
         }
         volumes.check();
         DataRelocation.requireNoMountPointIn(work);
-        DataDirectory.delete(work);
+        DataFiles.deleteRecursively(work);
         binaries.renewSlot(SlotNames.of(follow.epoch(), node), source, spec);
         if (!binaries.baseBackup(work, volumes, source, spec)) {
             throw new Trouble(
@@ -111,7 +111,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
             }
             return rewound;
         } finally {
-            lent.ifPresent(DataDirectory::delete);
+            lent.ifPresent(DataFiles::deleteRecursively);
         }
     }
 

@@ -110,9 +110,9 @@ final class PrepareCommand implements Callable<Integer> {
             return asOwner.getAsInt();
         }
         directory.requireStopped();
-        directory.claim();
+        directory.removeCopyMark();
         finishFirstCopy(directory);
-        if (directory.halfDone()) {
+        if (directory.wasInterrupted()) {
             tell("is resuming an interrupted run");
         }
         try (Store store = top.store()) {
@@ -132,7 +132,7 @@ final class PrepareCommand implements Callable<Integer> {
         FirstCopy copy = new FirstCopy(directory.data());
         while (copy.interrupted()) {
             boolean finished =
-                    directory.alone(
+                    directory.withLock(
                             this::tell,
                             () -> {
                                 if (copy.interrupted()) {
@@ -205,8 +205,8 @@ final class PrepareCommand implements Callable<Integer> {
             Optional<Preparation> preparation = plan.map(PreparationPlan::preparation);
             switch (preparation.orElse(new Preparation.Wait(silence))) {
                 case Preparation.AsItIs(String why) -> {
-                    if (directory.halfDone()) {
-                        throw new Trouble(directory.told());
+                    if (directory.wasInterrupted()) {
+                        throw new Trouble(directory.interruptedRunMessage());
                     }
                     if (!directory.empty()) {
                         directory.requireStopped();
@@ -247,7 +247,7 @@ final class PrepareCommand implements Callable<Integer> {
         return plan.known().lost()
                 || LostTail.forks(plan.known(), Epoch.NONE).isEmpty()
                 || !held.mayBeHeld(plan.spec())
-                || directory.alone(
+                || directory.withLock(
                         this::tell,
                         () -> {
                             held.cutAtForks(plan.known(), this::tell);
@@ -305,7 +305,7 @@ final class PrepareCommand implements Callable<Integer> {
 
     private void undo(HalfPromotion half, DataDirectory directory) {
         boolean done =
-                directory.alone(
+                directory.withLock(
                         this::tell,
                         () -> {
                             directory.requireStopped();
@@ -365,7 +365,7 @@ final class PrepareCommand implements Callable<Integer> {
      * cannot be copied.
      */
     private boolean follow(Store store, DataDirectory directory, Preparation.Follow follow) {
-        return directory.alone(
+        return directory.withLock(
                 this::tell,
                 () -> {
                     // Check again under the lock, so that work that another run has just finished
@@ -415,9 +415,13 @@ final class PrepareCommand implements Callable<Integer> {
                                                                     binaries)))
                             .orElse(null);
         }
-        directory.takeAway();
+        directory.working().moveAside();
         OldPrimaryData old =
-                new OldPrimaryData(node, directory.work(), directory.volumes(), new Binaries(bin));
+                new OldPrimaryData(
+                        node,
+                        directory.paths().work(),
+                        directory.working().volumes(),
+                        new Binaries(bin));
         SiteRecord.Left left = plan.left();
         if (lost == null) {
             // Count only once, because a rewind removes this WAL.
@@ -439,9 +443,9 @@ final class PrepareCommand implements Callable<Integer> {
             return false;
         }
         Rejoin.How how = replaced.get();
-        List<DataDirectory.Setting> settings = new ArrayList<>(settings(plan, follow));
-        settings.addAll(raised(directory.work()));
-        directory.putBack(settings);
+        List<AutoConf.Setting> settings = new ArrayList<>(settings(plan, follow));
+        settings.addAll(raised(directory.paths().work()));
+        directory.working().moveIntoPlace(settings);
         record(
                 store,
                 new Rejoin(
@@ -481,12 +485,12 @@ final class PrepareCommand implements Callable<Integer> {
         return true;
     }
 
-    private List<DataDirectory.Setting> raised(Path work) {
+    private List<AutoConf.Setting> raised(Path work) {
         ControlFile before = own;
         if (before == null) {
             return List.of();
         }
-        List<DataDirectory.Setting> raised = before.raisedFor(new Binaries(bin).control(work));
+        List<AutoConf.Setting> raised = before.raisedFor(new Binaries(bin).control(work));
         raised.forEach(
                 limit ->
                         tell(
@@ -519,7 +523,8 @@ final class PrepareCommand implements Callable<Integer> {
         }
         Binaries binaries = new Binaries(bin);
         ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
-        if (!binaries.baseBackup(directory.copy(), Volumes.NONE, source, spec)) {
+        if (!binaries.baseBackup(
+                directory.replacement().clearStagingDirectory(), Volumes.NONE, source, spec)) {
             String untouched = " failed, and this node's data is unchanged; run the command again";
             throw new Trouble("the base backup of " + source.name() + untouched);
         }
@@ -527,24 +532,28 @@ final class PrepareCommand implements Callable<Integer> {
         if (current.isEmpty()) {
             return false;
         }
-        directory.exchange();
-        OldPrimaryData old = new OldPrimaryData(node, directory.before(), Volumes.NONE, binaries);
+        directory.replacement().replaceWithStagedCopy();
+        OldPrimaryData old =
+                new OldPrimaryData(node, directory.paths().previousData(), Volumes.NONE, binaries);
         lost = old.lost(current.get().known(), follow).orElse(null);
-        directory.putBack(settings(plan, follow));
+        directory.working().moveIntoPlace(settings(plan, follow));
         record(store, new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, lost, now(), false));
         tell(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
-        tell("keeps its previous data in " + directory.before() + " until you delete it");
+        tell(
+                "keeps its previous data in "
+                        + directory.paths().previousData()
+                        + " until you delete it");
         return true;
     }
 
-    private List<DataDirectory.Setting> settings(PreparationPlan plan, Preparation.Follow follow) {
+    private List<AutoConf.Setting> settings(PreparationPlan plan, Preparation.Follow follow) {
         return List.of(
-                new DataDirectory.Setting(
+                new AutoConf.Setting(
                         "primary_conninfo",
                         Conninfo.of(plan.spec(), node, follow.primary(), plan.routes())),
-                new DataDirectory.Setting("primary_slot_name", SlotNames.of(follow.epoch(), node)),
-                new DataDirectory.Setting("synchronous_standby_names", StandbyNames.NONE.value()),
-                new DataDirectory.Setting("default_transaction_read_only", "off"));
+                new AutoConf.Setting("primary_slot_name", SlotNames.of(follow.epoch(), node)),
+                new AutoConf.Setting("synchronous_standby_names", StandbyNames.NONE.value()),
+                new AutoConf.Setting("default_transaction_read_only", "off"));
     }
 
     /**

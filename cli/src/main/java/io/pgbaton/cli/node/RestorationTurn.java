@@ -79,11 +79,11 @@ final class RestorationTurn {
         }
         Topology topology = topology(keys);
         Promise promised = directory.promise();
-        boolean halfBack = order.over() && directory.exchanged();
+        boolean halfBack = order.over() && directory.replacement().wasInterrupted();
         Optional<BackInTime> next =
                 BackInTime.of(
                         node,
-                        halfBack ? order.id() : directory.restored(),
+                        halfBack ? order.id() : directory.restoreId(),
                         !promised.equals(Promise.NONE),
                         order,
                         nodes(keys),
@@ -113,7 +113,7 @@ final class RestorationTurn {
                     alone(
                             report,
                             "is switching back to its previous data",
-                            _ -> directory.putBefore());
+                            _ -> directory.replacement().restorePreviousData());
             case BackInTime.Restore r ->
                     alone(report, "is restoring from the backup repository", data::fromRepository);
             case BackInTime.Copy(Restoration same, String from) -> {
@@ -140,20 +140,20 @@ final class RestorationTurn {
                 && told.step() == RestoredNode.Step.READY) {
             report.stopped("has its previous data");
         }
-        if (Files.exists(directory.begunCopy())) {
+        if (Files.exists(directory.paths().staging())) {
             directory
                     .lock()
                     .ifPresent(
                             lock -> {
                                 try (lock) {
-                                    directory.copy();
+                                    directory.replacement().clearStagingDirectory();
                                 }
                             });
         }
     }
 
     private Turn alone(RestorationReport report, String doing, Consumer<Consumer<String>> work) {
-        directory.alone(
+        directory.withLock(
                 tell,
                 () -> {
                     directory.requireStopped();

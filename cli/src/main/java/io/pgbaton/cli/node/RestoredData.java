@@ -47,9 +47,9 @@ record RestoredData(
     void fromRepository(Consumer<String> progress) {
         keepEarlier();
         int timeline = timeline(progress);
-        Path copy = directory.begunCopy();
+        Path copy = directory.paths().staging();
         if (!Restore.begun(copy)) {
-            directory.copy();
+            directory.replacement().clearStagingDirectory();
         }
         Restored restored;
         try {
@@ -60,8 +60,8 @@ record RestoredData(
         }
         new PresentRoles(spec, secrets, progress).in(restored);
         Restore.handOver(copy);
-        directory.exchange();
-        directory.putBack(settings(""), false, promise());
+        directory.replacement().replaceWithStagedCopy();
+        directory.working().moveIntoPlace(settings(""), false, promise());
     }
 
     private int timeline(Consumer<String> progress) {
@@ -96,8 +96,8 @@ record RestoredData(
                             + " that were restored with the backup, such as listen_addresses");
             LockSupport.parkNanos(REST_NANOS);
         }
-        Path copy = directory.copy();
-        long free = directory.room();
+        Path copy = directory.replacement().clearStagingDirectory();
+        long free = directory.replacement().freeBytes();
         if (free < size) {
             makeRoom(
                     "only %d MB are free next to the old data, but the restored data needs %d MB"
@@ -107,17 +107,19 @@ record RestoredData(
             throw new Trouble(
                     "the base backup of " + from + " failed; see PostgreSQL's log on this host");
         }
-        directory.exchange();
-        directory.putBack(settings(Conninfo.of(spec, node, from)), true, order.promise());
+        directory.replacement().replaceWithStagedCopy();
+        directory
+                .working()
+                .moveIntoPlace(settings(Conninfo.of(spec, node, from)), true, order.promise());
     }
 
-    private List<DataDirectory.Setting> settings(String primary) {
+    private List<AutoConf.Setting> settings(String primary) {
         return List.of(
-                new DataDirectory.Setting(Restoration.SETTING, order.id()),
-                new DataDirectory.Setting("synchronous_standby_names", StandbyNames.NONE.value()),
-                new DataDirectory.Setting("default_transaction_read_only", "off"),
-                new DataDirectory.Setting("primary_conninfo", primary),
-                new DataDirectory.Setting("primary_slot_name", ""));
+                new AutoConf.Setting(Restoration.SETTING, order.id()),
+                new AutoConf.Setting("synchronous_standby_names", StandbyNames.NONE.value()),
+                new AutoConf.Setting("default_transaction_read_only", "off"),
+                new AutoConf.Setting("primary_conninfo", primary),
+                new AutoConf.Setting("primary_slot_name", ""));
     }
 
     /**
@@ -125,7 +127,7 @@ record RestoredData(
      * data, which etcd may have lost.
      */
     private Promise promise() {
-        Promise known = directory.exchangedPromise().max(directory.promise());
+        Promise known = directory.working().promise().max(directory.promise());
         return known.compareTo(order.promise()) < 0
                 ? order.promise()
                 : Restoration.above(known.epoch());
@@ -133,8 +135,8 @@ record RestoredData(
 
     /** Preserves the old data that an earlier restore kept, because it may still be needed. */
     private void keepEarlier() {
-        if (!directory.halfDone()) {
-            directory.keepEarlier();
+        if (!directory.wasInterrupted()) {
+            directory.replacement().archivePreviousData();
         }
     }
 
@@ -144,7 +146,7 @@ record RestoredData(
                     why
                             + "; free up disk space, or allow deleting the old data: pgbaton restore --discard");
         }
-        directory.discard();
+        directory.deletion().deleteDataKeepingOwnFiles();
     }
 
     /** Returns the size of a data directory in bytes, or 0 if it cannot be read. */

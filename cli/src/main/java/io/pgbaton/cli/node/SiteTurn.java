@@ -84,7 +84,7 @@ final class SiteTurn {
 
     private SitePreparation.Data data() {
         if (data == null) {
-            Path folder = directory.halfDone() ? directory.work() : directory.data();
+            Path folder = directory.wasInterrupted() ? directory.paths().work() : directory.data();
             data =
                     new SitePreparation.Data(
                             new WalFolder(folder.resolve("pg_wal")).timeline().orElse(0),
@@ -128,7 +128,7 @@ final class SiteTurn {
         Fork fork = left.fork();
         return data().timeline() == fork.timeline()
                 ? binaries.lost(
-                        new WalFolder(directory.work().resolve("pg_wal")),
+                        new WalFolder(directory.paths().work().resolve("pg_wal")),
                         fork.timeline(),
                         fork.lsn())
                 : Optional.empty();
@@ -144,7 +144,7 @@ final class SiteTurn {
      * @throws Trouble if the copy cannot be created
      */
     Optional<Path> keep(SiteRecord.Left left, Rejoin.@Nullable Lost lost, boolean discard) {
-        Path kept = directory.keptOf(left.epoch());
+        Path kept = directory.paths().divergedCopy(left.epoch());
         if (Files.exists(kept)) {
             return Optional.of(kept);
         }
@@ -156,18 +156,18 @@ final class SiteTurn {
         tell.accept(
                 "has commits that the other site may lack; saving a copy of its data directory in "
                         + kept);
-        Path copy = directory.copy();
+        Path copy = directory.replacement().clearStagingDirectory();
         try {
-            if (binaries.copy(directory.work(), copy)) {
+            if (binaries.copy(directory.paths().work(), copy)) {
                 Files.move(copy, kept, StandardCopyOption.ATOMIC_MOVE);
                 return Optional.of(kept);
             }
         } catch (IOException e) {
             tell.accept("cannot rename " + copy + ": " + e.getMessage());
         }
-        DataDirectory.delete(copy);
+        DataFiles.deleteRecursively(copy);
         throw new Trouble(
                 "%s may have commits that no other node has, and saving a copy in %s failed; free up disk space, or save %s elsewhere and run again with --discard"
-                        .formatted(node, kept, directory.work()));
+                        .formatted(node, kept, directory.paths().work()));
     }
 }

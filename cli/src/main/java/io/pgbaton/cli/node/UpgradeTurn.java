@@ -109,7 +109,7 @@ final class UpgradeTurn {
         }
 
         private Turn build(ClusterSnapshot keys) {
-            if (directory.upgraded().equals(order.id())) {
+            if (directory.upgradeId().equals(order.id())) {
                 // Start only once etcd has this report. Otherwise the upgrade would wait for the
                 // node forever.
                 return put(Step.READY, null, "has the new version's data")
@@ -173,15 +173,17 @@ final class UpgradeTurn {
         }
 
         private Turn remove() {
-            if (!directory.empty() || directory.halfDone()) {
-                alone("is deleting its data", _ -> directory.remove());
+            if (!directory.empty() || directory.wasInterrupted()) {
+                alone(
+                        "is deleting its data",
+                        _ -> directory.deletion().deleteDataAndWorkingDirectories());
             }
             put(Step.REMOVED, null, "has deleted its data");
             return Turn.REMOVED;
         }
 
         private Turn alone(String doing, Consumer<Consumer<String>> work) {
-            directory.alone(
+            directory.withLock(
                     tell,
                     () -> {
                         directory.requireStopped();

@@ -46,8 +46,10 @@ record UpgradedData(
      * result.
      */
     void upgrade(MajorUpgrade slots, int port, Consumer<String> progress) {
-        Path copy = directory.begunCopy();
-        UpgradedCopy upgraded = new UpgradedCopy(copy, directory.made(), order.to());
+        Path copy = directory.paths().staging();
+        UpgradedCopy upgraded =
+                new UpgradedCopy(
+                        copy, directory.replacement().clearUpgradeOutputDirectory(), order.to());
         progress.accept("is replaying the WAL written since the base backup");
         UpgradedCopy.Replayed replayed =
                 upgraded.replay(
@@ -57,12 +59,12 @@ record UpgradedData(
                         spec.credentials().control().user());
         while (!taken(upgraded, replayed, progress)) {
             // Clear the output directory and retry: the operator may install what this host lacks.
-            directory.made();
+            directory.replacement().clearUpgradeOutputDirectory();
         }
-        directory.madeOfCopy();
-        directory.keepEarlier();
-        directory.exchange();
-        directory.putBack(settings("", port), false, Promise.NONE);
+        directory.replacement().replaceStagingWithUpgradeOutput();
+        directory.replacement().archivePreviousData();
+        directory.replacement().replaceWithStagedCopy();
+        directory.working().moveIntoPlace(settings("", port), false, Promise.NONE);
     }
 
     /**
@@ -95,14 +97,19 @@ record UpgradedData(
         awaitAccess(first, progress);
         progress.accept("is cloning " + first.name());
         take(first);
-        directory.keepEarlier();
-        directory.exchange();
-        directory.putBack(
-                settings(Conninfo.of(spec, node, first.name()), spec.nodeOrThrow(node).port()));
+        directory.replacement().archivePreviousData();
+        directory.replacement().replaceWithStagedCopy();
+        directory
+                .working()
+                .moveIntoPlace(
+                        settings(
+                                Conninfo.of(spec, node, first.name()),
+                                spec.nodeOrThrow(node).port()));
     }
 
     private void take(ClusterSpec.Node source) {
-        if (!binaries.baseBackup(directory.copy(), Volumes.NONE, source, spec)) {
+        if (!binaries.baseBackup(
+                directory.replacement().clearStagingDirectory(), Volumes.NONE, source, spec)) {
             throw new Trouble(
                     "the base backup of "
                             + source.name()
@@ -133,13 +140,13 @@ record UpgradedData(
         LockSupport.parkNanos(REST_NANOS);
     }
 
-    private List<DataDirectory.Setting> settings(String primary, int port) {
+    private List<AutoConf.Setting> settings(String primary, int port) {
         return List.of(
-                new DataDirectory.Setting(MajorUpgrade.SETTING, order.id()),
-                new DataDirectory.Setting("port", Integer.toString(port)),
-                new DataDirectory.Setting("synchronous_standby_names", StandbyNames.EMPTY.value()),
-                new DataDirectory.Setting("default_transaction_read_only", "on"),
-                new DataDirectory.Setting("primary_conninfo", primary),
-                new DataDirectory.Setting("primary_slot_name", ""));
+                new AutoConf.Setting(MajorUpgrade.SETTING, order.id()),
+                new AutoConf.Setting("port", Integer.toString(port)),
+                new AutoConf.Setting("synchronous_standby_names", StandbyNames.EMPTY.value()),
+                new AutoConf.Setting("default_transaction_read_only", "on"),
+                new AutoConf.Setting("primary_conninfo", primary),
+                new AutoConf.Setting("primary_slot_name", ""));
     }
 }

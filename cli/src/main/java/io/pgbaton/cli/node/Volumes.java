@@ -156,13 +156,13 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
         for (Path tablespace : tablespaces) {
             contents(tablespace).stream()
                     .filter(path -> name(path).startsWith("PG_" + version + "_"))
-                    .forEach(DataDirectory::delete);
+                    .forEach(DataFiles::deleteRecursively);
         }
         wal.ifPresent(
                 folder ->
                         contents(folder).stream()
                                 .filter(path -> !name(path).equals("lost+found"))
-                                .forEach(DataDirectory::delete));
+                                .forEach(DataFiles::deleteRecursively));
     }
 
     private static List<Path> links(Path folder) throws IOException {

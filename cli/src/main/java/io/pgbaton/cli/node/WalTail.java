@@ -42,7 +42,7 @@ final class WalTail {
         for (Path segment : new WalFolder(directory).newestFirst(timeline)) {
             found |= cut(segment, fork.bytes());
         }
-        DataDirectory.sync(directory);
+        DataFiles.sync(directory);
         return found;
     }
 
@@ -71,7 +71,7 @@ final class WalTail {
             boolean record = hasRecord(wal, start, offset);
             if (record) {
                 Files.copy(segment, aside, StandardCopyOption.REPLACE_EXISTING);
-                DataDirectory.sync(aside);
+                DataFiles.sync(aside);
             }
             // Zero the rest even if it holds no record: the new primary has the valid WAL from here
             // on.

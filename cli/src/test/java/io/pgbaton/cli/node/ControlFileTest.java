@@ -15,7 +15,7 @@ class ControlFileTest {
 
         // When, Then
         assertThat(own.raisedFor(primary))
-                .containsExactly(new DataDirectory.Setting("max_connections", "300"));
+                .containsExactly(new AutoConf.Setting("max_connections", "300"));
     }
 
     @Test
@@ -27,7 +27,7 @@ class ControlFileTest {
 
         // When, Then
         assertThat(own.raisedFor(control(300, 64)))
-                .containsExactly(new DataDirectory.Setting("max_locks_per_transaction", "64"));
+                .containsExactly(new AutoConf.Setting("max_locks_per_transaction", "64"));
     }
 
     /** Parses a control file in the output format of pg_controldata. */

@@ -35,11 +35,11 @@ class MountedDirectoryTest {
     @Test
     void shouldHaveNothingThatStartsWhileItIsWorkedOn() {
         // When
-        mounted().takeAway();
+        mounted().working().moveAside();
 
         // Then
         assertThat(data.resolve("PG_VERSION")).doesNotExist();
-        assertThat(mounted().halfDone()).isTrue();
+        assertThat(mounted().wasInterrupted()).isTrue();
         assertThat(mounted().promise()).isEqualTo(Promise.parse("4_77"));
     }
 
@@ -51,8 +51,8 @@ class MountedDirectoryTest {
     @ValueSource(ints = {0, 1, 2, 3})
     void shouldGoOnWhereARunStoppedThatPutItBack(int moved) throws IOException {
         // Given
-        mounted().takeAway();
-        Path work = mounted().work();
+        mounted().working().moveAside();
+        Path work = mounted().paths().work();
         for (String file : FILES.reversed().subList(0, moved)) {
             Files.move(work.resolve(file), data.resolve(file));
         }
@@ -60,11 +60,11 @@ class MountedDirectoryTest {
         // When
         DataDirectory again = mounted();
         again.check();
-        again.takeAway();
-        again.putBack(List.of());
+        again.working().moveAside();
+        again.working().moveIntoPlace(List.of());
 
         // Then
-        assertThat(again.halfDone()).isFalse();
+        assertThat(again.wasInterrupted()).isFalse();
         assertThat(again.standby()).isTrue();
         assertThat(again.promise()).isEqualTo(Promise.parse("4_77"));
         assertThat(data.resolve("base/1")).isDirectory();

@@ -37,7 +37,7 @@ class VolumesTest {
         Volumes.of(data).write(noted);
 
         // When: the data directory has been deleted
-        DataDirectory.delete(data);
+        DataFiles.deleteRecursively(data);
         Volumes volumes = Volumes.read(noted);
         volumes.empty();
 
