@@ -8,7 +8,7 @@ import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.domain.UpgradedNode;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.Conninfo;
-import io.pgbaton.operations.upgrade.SideDatabases;
+import io.pgbaton.operations.upgrade.SideReplication;
 import io.pgbaton.operations.upgrade.UpgradeRefused;
 import io.pgbaton.operations.upgrade.UpgradedCopy;
 import java.io.IOException;
@@ -36,7 +36,7 @@ record UpgradedData(
         ClusterSpec.Node primary = spec.nodeOrThrow(order.publisher());
         awaitAccess(primary, progress);
         awaitAccess(source, progress);
-        binaries.renewSlot(SideDatabases.COPY_SLOT, primary, spec);
+        binaries.renewSlot(SideReplication.COPY_SLOT, primary, spec);
         progress.accept("is cloning " + source.name());
         take(source);
     }
@@ -54,7 +54,7 @@ record UpgradedData(
         UpgradedCopy.Replayed replayed =
                 upgraded.replay(
                         Conninfo.login(spec, order.publisher()) + " dbname=postgres",
-                        SideDatabases.COPY_SLOT,
+                        SideReplication.COPY_SLOT,
                         Objects.requireNonNull(slots.end()),
                         spec.credentials().control().user());
         while (!taken(upgraded, replayed, progress)) {

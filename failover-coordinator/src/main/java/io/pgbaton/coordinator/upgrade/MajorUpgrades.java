@@ -22,6 +22,7 @@ import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.upgrade.RowProof;
 import io.pgbaton.operations.upgrade.SideDatabases;
+import io.pgbaton.operations.upgrade.SideReplication;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -223,12 +224,12 @@ public final class MajorUpgrades {
         try (SideDatabases serving = open(context.spec(), order.publisher())) {
             // // Record the catalogs first: changes made after the slots are created are not in the
             // copy.
-            serving.remember();
-            serving.compareAnew();
-            Lsn since = serving.publish(SideDatabases.FORTH);
+            serving.comparison().recordCatalogBaseline();
+            serving.comparison().discardRowResults();
+            Lsn since = serving.replication().recreatePublicationAndSlots(SideReplication.FORTH);
             // // Write to the WAL, or on an idle cluster the copy would keep waiting for the next
             // record.
-            serving.mark(context.clock().millis());
+            serving.marks().write(context.clock().millis());
             return order.copied(copy, since);
         }
     }
@@ -236,22 +237,23 @@ public final class MajorUpgrades {
     private MajorUpgrade subscribed(MajorUpgrade order, ClusterSpec other) throws NodeException {
         try (SideDatabases serving = open(context.spec(), order.publisher());
                 SideDatabases side = open(other, order.first())) {
-            side.requireRoom();
-            serving.dropCopySlot();
-            side.forget();
-            side.withdraw(SideDatabases.FORTH);
+            side.replication().requireCapacity();
+            serving.replication().dropCopySlot();
+            side.maintenance().truncateControlTables();
+            side.replication().dropPublicationAndSlots(SideReplication.FORTH);
             if (!order.id().equals(sorted)) {
-                side.sortLike(serving);
-                side.analyze();
+                side.maintenance().reindexForCollations(serving);
+                side.maintenance().analyze();
                 sorted = order.id();
             }
-            side.remember();
-            side.subscribe(
-                    SideDatabases.FORTH,
-                    context.spec(),
-                    order.publisher(),
-                    Objects.requireNonNull(order.end()));
-            side.follow(SideDatabases.BACK);
+            side.comparison().recordCatalogBaseline();
+            side.replication()
+                    .createSubscriptions(
+                            SideReplication.FORTH,
+                            context.spec(),
+                            order.publisher(),
+                            Objects.requireNonNull(order.end()));
+            side.writeGuard().makeInactive(SideReplication.BACK);
             return order.in(State.FOLLOWING, null);
         }
     }
@@ -261,16 +263,20 @@ public final class MajorUpgrades {
      * active one, and the replication in the old direction is removed.
      */
     private MajorUpgrade turned(MajorUpgrade order, ClusterSpec other) throws NodeException {
-        String there = order.moved() ? SideDatabases.FORTH : SideDatabases.BACK;
-        String back = order.moved() ? SideDatabases.BACK : SideDatabases.FORTH;
+        String there = order.moved() ? SideReplication.FORTH : SideReplication.BACK;
+        String back = order.moved() ? SideReplication.BACK : SideReplication.FORTH;
         try (SideDatabases serving = open(context.spec(), order.publisher());
                 SideDatabases side = open(other, order.first())) {
-            serving.unsubscribe(there);
-            side.withdraw(there);
-            side.subscribe(
-                    back, context.spec(), order.publisher(), Objects.requireNonNull(order.end()));
-            side.follow(there);
-            serving.compareAnew();
+            serving.replication().dropSubscriptions(there);
+            side.replication().dropPublicationAndSlots(there);
+            side.replication()
+                    .createSubscriptions(
+                            back,
+                            context.spec(),
+                            order.publisher(),
+                            Objects.requireNonNull(order.end()));
+            side.writeGuard().makeInactive(there);
+            serving.comparison().discardRowResults();
             return order.in(State.FOLLOWING, order.answer());
         }
     }
@@ -284,7 +290,7 @@ public final class MajorUpgrades {
         if (watch.complained()) {
             if (since.due("anew", GUARD)) {
                 try (SideDatabases serving = open(context.spec(), order.publisher())) {
-                    serving.compareAnew();
+                    serving.comparison().discardRowResults();
                 }
             }
         } else if (next.state() == State.FOLLOWING && since.due("guard", GUARD)) {
@@ -315,7 +321,7 @@ public final class MajorUpgrades {
     private void compare(MajorUpgrade order, ClusterSpec other, Comparing comparing) {
         try (SideDatabases serving = open(context.spec(), order.publisher());
                 SideDatabases side = open(other, order.first())) {
-            side.follow(SideDatabases.wayBack(order));
+            side.writeGuard().makeInactive(SideReplication.switchbackPublication(order));
             comparing.with(new RowProof(serving, side));
         } catch (NodeException e) {
             // // Logging is enough: broken replication is detected from the slots, and rows that
@@ -391,7 +397,7 @@ public final class MajorUpgrades {
 
     private MajorUpgrade tidied(MajorUpgrade order, Topology topology) throws NodeException {
         try (SideDatabases serving = open(context.spec(), topology.primary())) {
-            serving.clear();
+            serving.replication().dropUpgradeObjects();
         }
         tidied = order.id();
         return order;

@@ -32,6 +32,7 @@ import io.pgbaton.coordinator.recovery.Switchover;
 import io.pgbaton.operations.upgrade.Difference;
 import io.pgbaton.operations.upgrade.RowProof;
 import io.pgbaton.operations.upgrade.SideDatabases;
+import io.pgbaton.operations.upgrade.SideReplication;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,9 +125,9 @@ public final class SideChange {
             requireOwnArchive(from, to);
             // // Take the catalogs' fingerprints before comparing them, so that any later change is
             // detected.
-            Map<String, String> catalogs = from.catalogs(to);
-            requireNone(from.against(to, catalogs.keySet()), order);
-            to.takeSequences(from);
+            Map<String, String> catalogs = from.comparison().catalogFingerprints(to);
+            requireNone(from.comparison().differences(to, catalogs.keySet()), order);
+            to.maintenance().copySequencesFrom(from);
             arm(there, next, rule);
             awaitMark(from, to, Deadline.after(context.timing().switchover().multipliedBy(5)));
             standstill.awaitTransactions(Deadline.after(context.timing().switchover()));
@@ -143,10 +144,10 @@ public final class SideChange {
                 standstill.halt(topology().epoch(), deadline);
                 times.ended("standstill", null);
                 awaitMark(from, to, deadline);
-                to.takeSequences(from);
+                to.maintenance().copySequencesFrom(from);
                 requireStillAlike(from, to, catalogs, order);
                 requireNone(new RowProof(from, to).last(order.agreed()), order);
-                to.lead(SideDatabases.wayBack(order));
+                to.writeGuard().makeActive(SideReplication.switchbackPublication(order));
                 times.ended("followed", null);
                 Lsn marker = new Marking(there).write(next, rule);
                 if (!new Marking(there).acknowledged(next, rule, marker)) {
@@ -176,10 +177,10 @@ public final class SideChange {
 
         WayBack(SideDatabases side, MajorUpgrade order) throws NodeException {
             this.side = side;
-            this.name = SideDatabases.wayBack(order);
+            this.name = SideReplication.switchbackPublication(order);
             // // Notes what other clients have written to this side so far. From now on they must
             // not write to it.
-            side.follow(name);
+            side.writeGuard().makeInactive(name);
         }
 
         /**
@@ -187,7 +188,7 @@ public final class SideChange {
          * changes are retained.
          */
         Lsn keep() throws NodeException {
-            Lsn since = side.held(name);
+            Lsn since = side.replication().retainedSince(name);
             kept = true;
             return since;
         }
@@ -197,7 +198,7 @@ public final class SideChange {
         public void close() {
             if (!kept) {
                 try {
-                    side.follow(name);
+                    side.writeGuard().makeInactive(name);
                 } catch (NodeException e) {
                     LOG.warnf(
                             "major upgrade failed to return the inactive side to follower mode, will retry cause=%s",
@@ -254,10 +255,10 @@ public final class SideChange {
     private static void requireStillAlike(
             SideDatabases from, SideDatabases to, Map<String, String> before, MajorUpgrade order)
             throws NodeException, GivenUp {
-        Map<String, String> changed = new TreeMap<>(from.catalogs(to));
+        Map<String, String> changed = new TreeMap<>(from.comparison().catalogFingerprints(to));
         changed.entrySet().removeAll(before.entrySet());
         if (!changed.isEmpty()) {
-            requireNone(from.against(to, changed.keySet()), order);
+            requireNone(from.comparison().differences(to, changed.keySet()), order);
         }
     }
 
@@ -295,11 +296,11 @@ public final class SideChange {
         // // Use a random value, not a timestamp: a clock that was set back could repeat a mark
         // that arrived long ago.
         long mark = UUID.randomUUID().getMostSignificantBits();
-        from.mark(mark);
-        if (!deadline.poll().until(() -> to.without(mark).isEmpty())) {
+        from.marks().write(mark);
+        if (!deadline.poll().until(() -> to.marks().databasesMissing(mark).isEmpty())) {
             throw new GivenUp(
                     "replication to the inactive side is lagging in "
-                            + String.join(", ", to.without(mark))
+                            + String.join(", ", to.marks().databasesMissing(mark))
                             + "; try again once it has caught up, see pgbaton major-upgrade status");
         }
     }

@@ -96,7 +96,8 @@ public final class RowProof {
             }
             String divide =
                     "select pgbaton_upgrade.divide(%d, %d, %s)"
-                            .formatted(MANY, SIZE, serving.sortsLike(follower, database));
+                            .formatted(
+                                    MANY, SIZE, serving.comparison().sortsLike(follower, database));
             while (wanted.getAsBoolean()
                     && !Objects.equals(serving.ask(database, divide).single(), "0")) {
                 // // Each call divides more tables into pieces.
@@ -273,8 +274,8 @@ public final class RowProof {
         // // Use a random mark, not a timestamp: after a clock is set back, an old mark could be
         // mistaken for this one.
         long mark = UUID.randomUUID().getMostSignificantBits();
-        serving.mark(mark);
-        if (!follower.has(mark, ARRIVAL)) {
+        serving.marks().write(mark);
+        if (!follower.marks().await(mark, ARRIVAL)) {
             return false;
         }
         List<Piece> theirs = sums(follower, database, ours);

@@ -125,7 +125,7 @@ public final class SchemaRehearsal {
             server.awaitOpen(superuser, "select 1");
             execute(server, superuser, schema);
             found.remove("role \"%s\" already exists".formatted(superuser));
-            publish(server, superuser, SideDatabases.FORTH);
+            publish(server, superuser, SideReplication.FORTH);
             UpgradedCopy.unmark(server, superuser);
         }
         progress.accept("upgrading the temporary server to PostgreSQL " + to);
@@ -143,7 +143,7 @@ public final class SchemaRehearsal {
         ServerPrograms next = ServerPrograms.ofVersion(Integer.toString(to));
         try (CopyServer server = CopyServer.start(made, next, false)) {
             server.awaitOpen(superuser, "select 1");
-            publish(server, superuser, SideDatabases.BACK);
+            publish(server, superuser, SideReplication.BACK);
         }
         return List.copyOf(found);
     }

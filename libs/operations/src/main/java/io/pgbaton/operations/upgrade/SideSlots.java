@@ -68,7 +68,7 @@ public record SideSlots(List<Slot> slots, String held) {
     public static SideSlots of(
             NodeDialer dialer, ClusterSpec serving, MajorUpgrade order, Duration timeout)
             throws NodeException {
-        String name = order.moved() ? SideDatabases.BACK : SideDatabases.FORTH;
+        String name = order.moved() ? SideReplication.BACK : SideReplication.FORTH;
         String query =
                 QUERY.formatted(SlotInvalidation.REASON, Sql.literal("^" + name + "_[0-9]+$"));
         Rows rows =
