@@ -1,0 +1,60 @@
+package io.pgbaton.operations.measure;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The waits of one measurement, which an interrupt ends. Only {@link #interrupt} may be called from
+ * other threads.
+ */
+final class Waits {
+
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    private volatile boolean interrupted;
+
+    /** Makes the current and every later {@link #sleep} abort the measurement. */
+    void interrupt() {
+        interrupted = true;
+    }
+
+    boolean interrupted() {
+        return interrupted;
+    }
+
+    /** Polls the condition, and returns whether it became true before the timeout. */
+    boolean await(Duration patience, BooleanSupplier condition) {
+        long began = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            if (elapsed(began, patience)) {
+                return false;
+            }
+            sleep(POLL);
+        }
+        return true;
+    }
+
+    static boolean elapsed(long beganNanos, Duration patience) {
+        return Duration.ofNanos(System.nanoTime() - beganNanos).compareTo(patience) > 0;
+    }
+
+    /**
+     * Sleeps, then aborts the measurement if it was interrupted. An interrupt takes effect only
+     * here, never during a statement, which might keep running on the server.
+     */
+    void sleep(Duration span) {
+        pause(span);
+        if (interrupted) {
+            throw new Unproven("interrupted");
+        }
+    }
+
+    /** Sleeps without aborting the measurement, for the cleanup after an interrupt. */
+    void pause(Duration span) {
+        try {
+            Thread.sleep(span);
+        } catch (InterruptedException e) {
+            interrupt();
+        }
+    }
+}
