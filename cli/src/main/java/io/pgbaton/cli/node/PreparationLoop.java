@@ -1,0 +1,220 @@
+package io.pgbaton.cli.node;
+
+import io.pgbaton.cli.Pgbaton;
+import io.pgbaton.cli.Trouble;
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.operations.rejoin.Preparation;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats the steps of {@code node prepare} until it is decided whether PostgreSQL may be started.
+ */
+final class PreparationLoop {
+
+    private static final int NO_DATABASE_YET = 3;
+
+    /** The pause before {@code node prepare} checks again for something that it is waiting for. */
+    static final long POLL_MILLIS = 500;
+
+    private static final String EMPTY_PRIMARY_REMEDY =
+            "restore its data directory, or force a failover: pgbaton failover --force";
+
+    private final Pgbaton top;
+    private final Store store;
+    private final DataDirectory directory;
+    private final PrepareOptions options;
+    private final Consumer<String> tell;
+    private final PreparationPlanner planner;
+    private final NodeRejoin rejoin;
+
+    /**
+     * @param tell receives progress messages
+     */
+    PreparationLoop(
+            Pgbaton top,
+            Store store,
+            DataDirectory directory,
+            PrepareOptions options,
+            Consumer<String> tell) {
+        this.top = top;
+        this.store = store;
+        this.directory = directory;
+        this.options = options;
+        this.tell = tell;
+        SiteTurn site = new SiteTurn(options.node(), directory, options.newBinaries(), tell);
+        this.planner = new PreparationPlanner(top, store, directory, options, site);
+        this.rejoin = new NodeRejoin(top, store, directory, options, planner, site, tell);
+    }
+
+    /**
+     * Prepares the data directory, waiting as long as necessary, and returns the exit status. A
+     * status of 0 means that PostgreSQL may be started.
+     */
+    int prepare() {
+        String named = top.namedCluster();
+        RestorationTurn restoration =
+                new RestorationTurn(
+                        options.node(),
+                        directory,
+                        options.newBinaries(),
+                        top.external().clock(),
+                        tell);
+        UpgradeTurn upgrade =
+                new UpgradeTurn(
+                        options.node(),
+                        directory,
+                        options.newBinaries(),
+                        top.external().clock(),
+                        tell);
+        while (true) {
+            switch (turn(upgrade, named)) {
+                case START -> {
+                    tell.accept(
+                            "starts on the inactive side of the major upgrade, which replicates from the active side");
+                    return 0;
+                }
+                case REMOVED -> {
+                    tell.accept("was removed: the cluster continues on another major version");
+                    return 1;
+                }
+                case AGAIN -> {
+                    top.external().sleep(POLL_MILLIS);
+                    continue;
+                }
+                case NONE -> {}
+            }
+            switch (turn(restoration, named)) {
+                case START -> {
+                    return 0;
+                }
+                case AGAIN -> {
+                    top.external().sleep(POLL_MILLIS);
+                    continue;
+                }
+                case NONE -> {}
+            }
+            if (named != null && directory.empty()) {
+                Optional<Boolean> declared = planner.declared(named);
+                if (declared.isEmpty()) {
+                    tell.accept("is waiting: " + planner.etcdFailure());
+                    top.external().sleep(POLL_MILLIS);
+                    continue;
+                }
+                if (!declared.get()) {
+                    return noDatabaseYet("no such cluster is declared");
+                }
+            }
+            Optional<PreparationPlan> plan = planner.plan();
+            Optional<HalfPromotion> half = plan.flatMap(now -> findHalfPromotion(now.known()));
+            if (half.isPresent()) {
+                undoHalfPromotion(half.get());
+                continue;
+            }
+            Optional<Preparation> preparation = plan.map(PreparationPlan::preparation);
+            switch (preparation.orElse(new Preparation.Wait(planner.etcdFailure()))) {
+                case Preparation.AsItIs(String why) -> {
+                    if (directory.wasInterrupted()) {
+                        throw new Trouble(directory.interruptedRunMessage());
+                    }
+                    if (!directory.empty()) {
+                        directory.requireStopped();
+                        if (!cutAtForks(plan.orElseThrow())) {
+                            break;
+                        }
+                        tell.accept("starts unchanged: " + why);
+                        return 0;
+                    }
+                    if (plan.filter(PreparationPlan::adopted).isEmpty()) {
+                        return noDatabaseYet(why);
+                    }
+                    // Keep waiting: an empty database created under this node's name would be taken
+                    // for the cluster's data.
+                    tell.accept(
+                            "is waiting: "
+                                    + why
+                                    + ", and "
+                                    + options.data()
+                                    + " is empty; "
+                                    + EMPTY_PRIMARY_REMEDY);
+                }
+                case Preparation.Follow follow -> {
+                    if (rejoin.becomeStandby(follow)) {
+                        return 0;
+                    }
+                }
+                case Preparation.Wait(String why) -> tell.accept("is waiting: " + why);
+            }
+            top.external().sleep(POLL_MILLIS);
+        }
+    }
+
+    /**
+     * Sets aside a held standby's unreplayed WAL past a fork, if any. Returns false while another
+     * run holds the data directory's lock.
+     */
+    private boolean cutAtForks(PreparationPlan plan) {
+        HeldData held = new HeldData(options.node(), directory, options.newBinaries());
+        return plan.known().lost()
+                || LostTail.forks(plan.known(), Epoch.NONE).isEmpty()
+                || !held.mayBeHeld(plan.spec())
+                || directory.withLock(
+                        tell,
+                        () -> {
+                            held.cutAtForks(plan.known(), tell);
+                            return true;
+                        });
+    }
+
+    /** Performs this node's next step of an in-place restore, if there is one. */
+    private RestorationTurn.Turn turn(RestorationTurn restoration, @Nullable String named) {
+        try {
+            return restoration.take(store, named == null ? top.cluster(store) : named);
+        } catch (StoreUnavailable e) {
+            // The node may have reported that it is stopped, so it must not start based on earlier
+            // state.
+            tell.accept("is waiting: " + PreparationPlanner.describe(e));
+            return RestorationTurn.Turn.AGAIN;
+        }
+    }
+
+    /** Performs this node's next step of a major upgrade, if there is one. */
+    private UpgradeTurn.Turn turn(UpgradeTurn upgrade, @Nullable String named) {
+        try {
+            return upgrade.take(store, named == null ? top.cluster(store) : named);
+        } catch (StoreUnavailable e) {
+            tell.accept("is waiting: " + PreparationPlanner.describe(e));
+            return UpgradeTurn.Turn.AGAIN;
+        }
+    }
+
+    private int noDatabaseYet(String why) {
+        tell.accept("has no data yet: " + why + "; create a database, or clone the primary");
+        return NO_DATABASE_YET;
+    }
+
+    private Optional<HalfPromotion> findHalfPromotion(Preparation.Known known) {
+        return known.chosenAt(options.node(), directory.promise())
+                .map(fork -> new HalfPromotion(directory, fork))
+                .filter(promotion -> promotion.found(options.newBinaries()));
+    }
+
+    private void undoHalfPromotion(HalfPromotion half) {
+        boolean done =
+                directory.withLock(
+                        tell,
+                        () -> {
+                            directory.requireStopped();
+                            half.undo();
+                            tell.accept(
+                                    "was killed during its promotion, and has been made a standby again");
+                            return true;
+                        });
+        if (!done) {
+            top.external().sleep(POLL_MILLIS);
+        }
+    }
+}

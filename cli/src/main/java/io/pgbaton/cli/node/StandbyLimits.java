@@ -1,0 +1,56 @@
+package io.pgbaton.cli.node;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Raises limits such as {@code max_connections} on a rewound or re-cloned node, because a standby
+ * does not start with lower values than its primary's.
+ */
+final class StandbyLimits {
+
+    private final Binaries binaries;
+    private final Consumer<String> tell;
+    private @Nullable ControlFile own;
+
+    /**
+     * @param tell receives progress messages
+     */
+    StandbyLimits(Binaries binaries, Consumer<String> tell) {
+        this.binaries = binaries;
+        this.tell = tell;
+    }
+
+    /** Reads the node's own limits before its data is modified, unless they are already known. */
+    void readOwn(Path data) {
+        if (own == null && Files.exists(data.resolve("global/pg_control"))) {
+            own =
+                    binaries.readable(data)
+                            .map(
+                                    file ->
+                                            file.configured(
+                                                    name ->
+                                                            SeparateConfiguration.setting(
+                                                                    name, data, binaries)))
+                            .orElse(null);
+        }
+    }
+
+    /** Reports and returns the settings that must be raised for the data in this directory. */
+    List<AutoConf.Setting> raisedFor(Path work) {
+        ControlFile before = own;
+        if (before == null) {
+            return List.of();
+        }
+        List<AutoConf.Setting> raised = before.raisedFor(binaries.control(work));
+        raised.forEach(
+                limit ->
+                        tell.accept(
+                                "now has %s = %s, to match its primary"
+                                        .formatted(limit.name(), limit.value())));
+        return raised;
+    }
+}
