@@ -173,10 +173,14 @@ final class UpgradeTurn {
         }
 
         private Turn remove() {
-            if (!directory.empty() || directory.wasInterrupted()) {
+            if (!directory.empty()) {
                 alone(
                         "is deleting its data",
                         _ -> directory.deletion().deleteDataAndWorkingDirectories());
+                if (!directory.empty()) {
+                    // Another run holds the lock, or the deletion has failed and reported why.
+                    return Turn.AGAIN;
+                }
             }
             put(Step.REMOVED, null, "has deleted its data");
             return Turn.REMOVED;
