@@ -295,9 +295,9 @@ final class StatusText {
             Double lag = n.lagSeconds();
             table.row(
                     n.node(),
-                    n.role(),
+                    n.role().toString(),
                     n.region(),
-                    n.state(),
+                    n.state().toString(),
                     shown(n.timeline()),
                     shown(n.lagBytes()),
                     lag == null ? "-" : String.format(Locale.ROOT, "%.1f", Math.max(0, lag)),
@@ -309,7 +309,8 @@ final class StatusText {
     private static String pools(ClusterStatus status) {
         Table table = new Table("POOL", "TYPE", "TARGET", ">EPOCH", "STATE");
         for (ClusterStatus.PoolLine p : status.pools()) {
-            table.row(p.pool(), p.type(), shown(p.target()), shown(p.epoch()), p.state());
+            table.row(
+                    p.pool(), p.type(), shown(p.target()), shown(p.epoch()), p.state().toString());
         }
         return table.toString();
     }

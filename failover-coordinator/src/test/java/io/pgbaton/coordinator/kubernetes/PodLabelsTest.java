@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.coordinator.context.NodePods.Labels;
 import io.pgbaton.operations.status.ClusterStatus.NodeLine;
+import io.pgbaton.operations.status.NodeCondition;
+import io.pgbaton.operations.status.NodeRole;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -18,16 +20,17 @@ class PodLabelsTest {
 
     @Test
     void shouldNameTheRolesAndTheDoorForReads() {
-        assertThat(labels.of(node("pg1", "primary", "why"), false, NONE))
+        assertThat(labels.of(node("pg1", NodeRole.PRIMARY, "why"), false, NONE))
                 .isEqualTo(new Labels("primary", false));
-        assertThat(labels.of(node("pg2", "standby", null), false, NONE)).isEqualTo(READS);
-        assertThat(labels.of(node("pg3", "old primary", "why"), false, READS)).isEqualTo(NONE);
+        assertThat(labels.of(node("pg2", NodeRole.STANDBY, null), false, NONE)).isEqualTo(READS);
+        assertThat(labels.of(node("pg3", NodeRole.OLD_PRIMARY, "why"), false, READS))
+                .isEqualTo(NONE);
     }
 
     @Test
     void shouldLeaveAStandbyInThatChangesOverToTheNextPrimary() {
         // Given
-        NodeLine stops = node("pg2", "standby", "it does not stream");
+        NodeLine stops = node("pg2", NodeRole.STANDBY, "it does not stream");
         assertThat(labels.of(stops, true, READS)).isEqualTo(READS);
 
         // When
@@ -44,15 +47,17 @@ class PodLabelsTest {
         Labels served = new Labels("primary", true);
 
         // When
-        Labels moving = labels.of(node("pg1", "primary", "the write role is moving"), true, served);
-        Labels back = labels.of(node("pg1", "standby", "it does not stream"), false, served);
+        Labels moving =
+                labels.of(node("pg1", NodeRole.PRIMARY, "the write role is moving"), true, served);
+        Labels back = labels.of(node("pg1", NodeRole.STANDBY, "it does not stream"), false, served);
 
         // Then
         assertThat(moving).isEqualTo(NONE);
         assertThat(back).isEqualTo(new Labels("standby", false));
     }
 
-    private static NodeLine node(String name, String role, @Nullable String noReads) {
-        return new NodeLine(name, "-", role, "-", "-", 1, 0L, 0.0, 1L, null, noReads);
+    private static NodeLine node(String name, NodeRole role, @Nullable String noReads) {
+        NodeCondition state = new NodeCondition(NodeCondition.Kind.UP, "");
+        return new NodeLine(name, "-", role, "-", state, 1, 0L, 0.0, 1L, null, noReads);
     }
 }

@@ -76,8 +76,13 @@ public record ClusterStatus(
      * Patroni demotes its leader.
      */
     public Optional<String> demoted() {
-        boolean standbys = nodes.stream().anyMatch(node -> node.role().equals("standby"));
-        boolean primary = nodes.stream().anyMatch(node -> node.role().contains("primary"));
+        boolean standbys = nodes.stream().anyMatch(node -> node.role() == NodeRole.STANDBY);
+        boolean primary =
+                nodes.stream()
+                        .anyMatch(
+                                node ->
+                                        node.role().isPrimary()
+                                                || node.role() == NodeRole.OLD_PRIMARY);
         return !quorum && standbys && !primary
                 ? Optional.of(
                         "No node accepts writes: Patroni demotes its leader when etcd is unavailable,"
@@ -88,8 +93,6 @@ public record ClusterStatus(
     /**
      * A node's state, combined from all health-monitors.
      *
-     * @param role {@code primary} or {@code standby}, or a warning if the node is not in its
-     *     expected role
      * @param lagSeconds how much older a standby's newest visible data is than the primary's
      * @param promised the epoch of its promise
      * @param upstream the node that it streams from
@@ -98,9 +101,9 @@ public record ClusterStatus(
     public record NodeLine(
             String node,
             String address,
-            String role,
+            NodeRole role,
             String region,
-            String state,
+            NodeCondition state,
             @Nullable Integer timeline,
             @Nullable Long lagBytes,
             @Nullable Double lagSeconds,
@@ -135,7 +138,7 @@ public record ClusterStatus(
             String type,
             @Nullable String target,
             @Nullable Long epoch,
-            String state) {}
+            PoolCondition state) {}
 
     /**
      * The state of a major version upgrade.

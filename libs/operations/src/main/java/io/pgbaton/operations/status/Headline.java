@@ -10,18 +10,20 @@ import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.cluster.store.StandingVerdict;
 import io.pgbaton.operations.news.Story;
 import io.pgbaton.operations.news.VerdictText;
+import io.pgbaton.operations.status.NodeCondition.Kind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A short summary of a cluster's state: which node accepts writes, or why none does. */
 public record Headline(Tone tone, String text) {
 
-    /** Matches the start of the state of a node that does not respond to the health-monitors. */
-    private static final Pattern GONE = Pattern.compile("^(down|silent|unknown)");
+    /** The states of a node that does not respond to the health-monitors. */
+    private static final Set<Kind> GONE = Set.of(Kind.DOWN, Kind.SILENT, Kind.UNKNOWN);
+
+    private static final Set<Kind> WRITABLE = Set.of(Kind.WRITABLE, Kind.STRAY_WRITABLE);
 
     /** The name of the alert that explains why commits hang, and what to start. */
     private static final String NO_WRITES = "no-writes";
@@ -138,11 +140,14 @@ public record Headline(Tone tone, String text) {
     static Optional<String> unwritable(Topology topology, List<ClusterStatus.NodeLine> nodes) {
         for (ClusterStatus.NodeLine node : nodes) {
             if (node.node().equals(topology.primary())) {
-                return node.role().endsWith("in recovery")
-                        ? Optional.of("in recovery")
-                        : Stream.of("fenced", "read-only")
-                                .filter(node.state()::startsWith)
-                                .findFirst();
+                if (node.role() == NodeRole.PRIMARY_IN_RECOVERY) {
+                    return Optional.of("in recovery");
+                }
+                return switch (node.state().kind()) {
+                    case FENCED -> Optional.of("fenced");
+                    case READ_ONLY -> Optional.of("read-only");
+                    default -> Optional.empty();
+                };
             }
         }
         return Optional.empty();
@@ -151,11 +156,7 @@ public record Headline(Tone tone, String text) {
     private static String behind(ClusterStatus status, Refusal refusal) {
         List<String> writable =
                 status.nodes().stream()
-                        .filter(
-                                node ->
-                                        node.state()
-                                                .toLowerCase(Locale.ROOT)
-                                                .startsWith("writable"))
+                        .filter(node -> WRITABLE.contains(node.state().kind()))
                         .map(ClusterStatus.NodeLine::node)
                         .toList();
         return "No failover is possible: %s. The health-monitors see %s accepting writes."
@@ -166,7 +167,7 @@ public record Headline(Tone tone, String text) {
 
     /** Returns whether a node is down, unresponsive or in an unknown state. */
     public static boolean isGone(ClusterStatus.NodeLine node) {
-        return GONE.matcher(node.state()).find();
+        return GONE.contains(node.state().kind());
     }
 
     private static Headline standing(ClusterStatus status, Topology topology) {
@@ -252,7 +253,7 @@ public record Headline(Tone tone, String text) {
     private static String withoutStore(ClusterStatus status) {
         String seen =
                 status.nodes().stream()
-                        .filter(node -> node.role().startsWith("primary"))
+                        .filter(node -> node.role().isPrimary())
                         .findFirst()
                         .map(
                                 node ->

@@ -143,14 +143,16 @@ public final class NodeLines {
                         .anyMatch(s -> s.name().equals(standby) && s.state().equals("streaming"));
     }
 
-    private String role(boolean isPrimary, @Nullable NodeState said) {
+    private NodeRole role(boolean isPrimary, @Nullable NodeState said) {
         if (isPrimary) {
-            return said != null && said.inRecovery() ? "primary, in recovery" : "primary";
+            return said != null && said.inRecovery()
+                    ? NodeRole.PRIMARY_IN_RECOVERY
+                    : NodeRole.PRIMARY;
         }
         if (said == null && !ofRecord) {
-            return "-";
+            return NodeRole.UNKNOWN;
         }
-        return said != null && !said.inRecovery() ? "old primary" : "standby";
+        return said != null && !said.inRecovery() ? NodeRole.OLD_PRIMARY : NodeRole.STANDBY;
     }
 
     private @Nullable Long lagBytes(String node, NodeState said) {

@@ -5,6 +5,7 @@ import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
+import io.pgbaton.operations.status.NodeCondition.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -70,25 +71,30 @@ final class NodeObservations {
     }
 
     /**
-     * Returns the node's state as a short phrase, such as {@code streaming} or {@code down (3/3
-     * vantages)}.
+     * Returns the node's state, with the number of vantages that observe it unless all see the node
+     * respond.
      */
-    String state(boolean knownPrimary) {
+    NodeCondition state(boolean knownPrimary) {
         ProbeOutcome outcome = prevailing();
         if (outcome == null) {
-            return "unknown (0/" + vantages + " vantages)";
+            return new NodeCondition(Kind.UNKNOWN, seenBy(0));
         }
-        String word =
-                switch (outcome) {
-                    case REFUSED -> "down";
-                    case SILENT -> "silent";
-                    case RESTARTING -> "restarting";
-                    case REJECTED -> "rejects the monitor";
-                    case ANSWERED -> said().map(s -> doing(s, knownPrimary)).orElse("up");
-                };
         long agreeing = fresh.stream().filter(o -> o.outcome() == outcome).count();
-        boolean plain = outcome == ProbeOutcome.ANSWERED && agreeing == vantages;
-        return plain ? word : word + " (" + agreeing + "/" + vantages + " vantages)";
+        String seenBy =
+                outcome == ProbeOutcome.ANSWERED && agreeing == vantages ? "" : seenBy(agreeing);
+        return switch (outcome) {
+            case REFUSED -> new NodeCondition(Kind.DOWN, seenBy);
+            case SILENT -> new NodeCondition(Kind.SILENT, seenBy);
+            case RESTARTING -> new NodeCondition(Kind.RESTARTING, seenBy);
+            case REJECTED -> new NodeCondition(Kind.REJECTS_MONITOR, seenBy);
+            case ANSWERED ->
+                    said().map(s -> doing(s, knownPrimary, seenBy))
+                            .orElseGet(() -> new NodeCondition(Kind.UP, seenBy));
+        };
+    }
+
+    private String seenBy(long agreeing) {
+        return " (" + agreeing + "/" + vantages + " vantages)";
     }
 
     /**
@@ -106,33 +112,34 @@ final class NodeObservations {
                 && !ended.contains(HeartbeatOutcome.COMMITTED);
     }
 
-    private String doing(NodeState state, boolean knownPrimary) {
-        String doing = state.inRecovery() ? standby(state) : primary(state, knownPrimary);
-        return state.pendingRestart().isEmpty() ? doing : doing + ", restart pending";
+    private NodeCondition doing(NodeState state, boolean knownPrimary, String seenBy) {
+        Kind kind = state.inRecovery() ? standby(state) : primary(state, knownPrimary);
+        String paused = state.inRecovery() && state.replayPaused() ? ", replay paused" : "";
+        String pending = state.pendingRestart().isEmpty() ? "" : ", restart pending";
+        return new NodeCondition(kind, paused + pending + seenBy);
     }
 
-    private String primary(NodeState state, boolean knownPrimary) {
+    private Kind primary(NodeState state, boolean knownPrimary) {
         if (StandbyNames.isFenced(state.synchronousStandbyNames())) {
-            return "fenced";
+            return Kind.FENCED;
         }
         if (state.readOnly()) {
-            return "read-only";
+            return Kind.READ_ONLY;
         }
         if (knownPrimary && waits()) {
-            return "writes wait";
+            return Kind.WRITES_WAIT;
         }
-        return knownPrimary ? "writable" : "WRITABLE, not the primary of record";
+        return knownPrimary ? Kind.WRITABLE : Kind.STRAY_WRITABLE;
     }
 
-    private static String standby(NodeState state) {
+    private static Kind standby(NodeState state) {
         NodeState.Receiver receiver = state.receiver();
-        String doing =
-                receiver != null && receiver.status().equals("streaming")
-                        ? "streaming"
-                        : Boolean.TRUE.equals(state.delayed()) && StandbyReplay.hasLocalWal(state)
-                                ? "replaying with delay"
-                                : "not streaming";
-        return state.replayPaused() ? doing + ", replay paused" : doing;
+        if (receiver != null && receiver.status().equals("streaming")) {
+            return Kind.STREAMING;
+        }
+        return Boolean.TRUE.equals(state.delayed()) && StandbyReplay.hasLocalWal(state)
+                ? Kind.DELAYED
+                : Kind.NOT_STREAMING;
     }
 
     private @Nullable ProbeOutcome prevailing() {

@@ -4,6 +4,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.AppliedPool;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.ProbeOutcome;
+import io.pgbaton.operations.status.PoolCondition.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,20 +79,21 @@ final class PoolLines {
                         .orElse("-");
     }
 
-    private static String state(List<PoolObserved> fresh, @Nullable AppliedPool brought) {
+    private static PoolCondition state(List<PoolObserved> fresh, @Nullable AppliedPool brought) {
         if (fresh.isEmpty()) {
-            return "unknown";
+            return new PoolCondition(Kind.UNKNOWN, "");
         }
         List<PoolObserved> reached = fresh.stream().filter(PoolObserved::reachable).toList();
         if (reached.size() * 2 <= fresh.size()) {
             int lost = fresh.size() - reached.size();
-            return "unreachable (" + lost + "/" + fresh.size() + " vantages)";
+            return new PoolCondition(
+                    Kind.UNREACHABLE, " (" + lost + "/" + fresh.size() + " vantages)");
         }
         PoolObserved newest =
                 reached.stream().max(Comparator.comparing(PoolObserved::at)).orElseThrow();
         String remarks = newest.remarks() == null ? "" : "; " + String.join("; ", newest.remarks());
         if (newest.targets().isEmpty()) {
-            return "routes to no server" + remarks;
+            return new PoolCondition(Kind.NO_SERVER, remarks);
         }
         Optional<String> astray =
                 newest.targets().values().stream()
@@ -99,21 +101,19 @@ final class PoolLines {
                         .findFirst();
         String leads = astray.map(t -> ", routes to " + t + " instead").orElse("");
         if (!newest.paused().isEmpty()) {
-            return "paused: " + String.join(", ", newest.paused()) + leads + remarks;
+            return new PoolCondition(
+                    Kind.PAUSED, ": " + String.join(", ", newest.paused()) + leads + remarks);
         }
         return fresh.stream()
-                        .map(PoolObserved::logins)
-                        .filter(Objects::nonNull)
-                        .filter(logins -> logins.outcome() != ProbeOutcome.ANSWERED)
-                        .findFirst()
-                        .map(
-                                logins ->
-                                        (logins.ownOnly()
-                                                        ? "rejects new logins from the health-monitor: "
-                                                        : "accepts no new logins: ")
-                                                + logins.detail())
-                        .orElse("serving")
-                + leads
-                + remarks;
+                .map(PoolObserved::logins)
+                .filter(Objects::nonNull)
+                .filter(logins -> logins.outcome() != ProbeOutcome.ANSWERED)
+                .findFirst()
+                .map(
+                        logins ->
+                                new PoolCondition(
+                                        logins.ownOnly() ? Kind.REJECTS_MONITOR : Kind.NO_LOGINS,
+                                        ": " + logins.detail() + leads + remarks))
+                .orElseGet(() -> new PoolCondition(Kind.SERVING, leads + remarks));
     }
 }

@@ -16,11 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 record ReadDoor(List<NodeLine> nodes, Reads reads, boolean moving) {
 
-    private static final String PRIMARY = "primary";
-
     /** Returns why clients should not read from a node, or null if they may. */
     @Nullable String objection(NodeLine node) {
-        return node.role().equals(PRIMARY) ? ofPrimary(node) : ofStandby(node);
+        return node.role() == NodeRole.PRIMARY ? ofPrimary(node) : ofStandby(node);
     }
 
     private @Nullable String ofPrimary(NodeLine node) {
@@ -33,16 +31,16 @@ record ReadDoor(List<NodeLine> nodes, Reads reads, boolean moving) {
         if (node.timeline() == null) {
             return "it is the primary, and does not respond: " + node.state();
         }
-        return nodes.stream().anyMatch(n -> !n.role().equals(PRIMARY) && ofStandby(n) == null)
+        return nodes.stream().anyMatch(n -> ofStandby(n) == null)
                 ? "it is the primary, and a standby is available for reads"
                 : null;
     }
 
     private @Nullable String ofStandby(NodeLine node) {
-        if (!node.role().equals("standby")) {
+        if (node.role() != NodeRole.STANDBY) {
             return "it is not a standby; its role is " + node.role();
         }
-        if (!node.state().startsWith("streaming")) {
+        if (node.state().kind() != NodeCondition.Kind.STREAMING) {
             return "it does not stream from the primary: " + node.state();
         }
         Double lag = node.lagSeconds();

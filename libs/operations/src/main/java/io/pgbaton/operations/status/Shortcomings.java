@@ -5,7 +5,6 @@ import io.pgbaton.cluster.domain.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -14,13 +13,6 @@ import java.util.stream.Stream;
  * this class count as healthy, so a new or unknown state does not.
  */
 public final class Shortcomings {
-
-    /**
-     * The healthy combinations of role and state. A state has no suffix if all vantages agree and
-     * no restart is pending.
-     */
-    private static final Set<String> WELL_NODES =
-            Set.of("primary writable", "standby streaming", "standby replaying with delay");
 
     private Shortcomings() {}
 
@@ -44,12 +36,12 @@ public final class Shortcomings {
             found.add("no nodes are known");
         }
         for (ClusterStatus.NodeLine node : status.nodes()) {
-            if (!WELL_NODES.contains(node.role() + " " + node.state())) {
+            if (!isHealthy(node)) {
                 found.add("node %s (%s): %s".formatted(node.node(), node.role(), node.state()));
             }
         }
         for (ClusterStatus.PoolLine pool : status.pools()) {
-            if (!pool.state().equals("serving")) {
+            if (!pool.state().isExactly(PoolCondition.Kind.SERVING)) {
                 found.add("pool " + pool.pool() + ": " + pool.state());
             } else if (behind(pool, status)) {
                 found.add("pool " + pool.pool() + " is not routed to the current primary yet");
@@ -59,6 +51,17 @@ public final class Shortcomings {
                 .filter(vantage -> vantage.alive().isEmpty())
                 .forEach(v -> found.add("no health-monitor is running at vantage " + v.vantage()));
         return found;
+    }
+
+    private static boolean isHealthy(ClusterStatus.NodeLine node) {
+        NodeCondition state = node.state();
+        return switch (node.role()) {
+            case PRIMARY -> state.isExactly(NodeCondition.Kind.WRITABLE);
+            case STANDBY ->
+                    state.isExactly(NodeCondition.Kind.STREAMING)
+                            || state.isExactly(NodeCondition.Kind.DELAYED);
+            case PRIMARY_IN_RECOVERY, OLD_PRIMARY, UNKNOWN -> false;
+        };
     }
 
     private static boolean behind(ClusterStatus.PoolLine pool, ClusterStatus status) {

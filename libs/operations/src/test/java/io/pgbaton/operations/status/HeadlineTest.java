@@ -2,7 +2,6 @@ package io.pgbaton.operations.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
@@ -14,13 +13,17 @@ import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.cluster.store.StandingVerdict;
 import io.pgbaton.operations.status.Headline.Tone;
+import io.pgbaton.operations.status.NodeCondition.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HeadlineTest {
 
@@ -28,15 +31,27 @@ class HeadlineTest {
 
     private static final Epoch EPOCH = new Epoch(2);
 
-    private final Map<String, Object> parts = new TreeMap<>();
+    private boolean quorum;
+    private boolean degraded;
+    private Topology topology;
+    private @Nullable Member decider;
+    private @Nullable StandingVerdict verdict;
+    private @Nullable Suspicion suspicion;
+    private @Nullable Journal journal;
+    private @Nullable Refusal refusal;
+
+    private List<ClusterStatus.NodeLine> nodes;
+    private List<ClusterStatus.PoolLine> pools = List.of();
+    private final List<StandingAlert> alerts = new ArrayList<>();
 
     HeadlineTest() {
-        parts.put("quorum", true);
-        parts.put("decider", new Member("coordinator-1", "127.0.0.61:8082", NOON));
-        parts.put("topology", topology(1));
-        parts.put(
-                "nodes",
-                List.of(node("pg1", "primary", "writable"), node("pg2", "standby", "streaming")));
+        quorum = true;
+        decider = new Member("coordinator-1", "127.0.0.61:8082", NOON);
+        topology = topology(1);
+        nodes =
+                List.of(
+                        node("pg1", NodeRole.PRIMARY, Kind.WRITABLE, ""),
+                        node("pg2", NodeRole.STANDBY, Kind.STREAMING, ""));
     }
 
     @Test
@@ -51,8 +66,8 @@ class HeadlineTest {
     @Test
     void shouldSayWhatCommitsRiskWithoutAStandby() {
         // Given
-        parts.put("topology", topology(0));
-        parts.put("degraded", true);
+        topology = topology(0);
+        degraded = true;
 
         // When
         Headline headline = headline();
@@ -66,7 +81,7 @@ class HeadlineTest {
     @Test
     void shouldNotSayThatAFencedPrimaryAcceptsWrites() {
         // Given
-        parts.put("nodes", List.of(node("pg1", "primary", "fenced")));
+        nodes = List.of(node("pg1", NodeRole.PRIMARY, Kind.FENCED, ""));
 
         // When, then
         assertThat(headline())
@@ -79,11 +94,10 @@ class HeadlineTest {
     @Test
     void shouldNameWhoIsGone() {
         // Given
-        parts.put(
-                "nodes",
+        nodes =
                 List.of(
-                        node("pg1", "primary", "writable"),
-                        node("pg2", "standby", "down (3/3 vantages)")));
+                        node("pg1", NodeRole.PRIMARY, Kind.WRITABLE, ""),
+                        node("pg2", NodeRole.STANDBY, Kind.DOWN, " (3/3 vantages)"));
 
         // When
         Headline headline = headline();
@@ -96,10 +110,8 @@ class HeadlineTest {
     @Test
     void shouldSayWhyNobodyTakesThePlaceOfADeadPrimary() {
         // Given
-        parts.put("verdict", new StandingVerdict(EPOCH, "pg1", "dead", NOON, "refused"));
-        parts.put(
-                "refusal",
-                new Refusal(EPOCH, "too-few-reachable", "too few are reachable", Map.of(), NOON));
+        verdict = new StandingVerdict(EPOCH, "pg1", "dead", NOON, "refused");
+        refusal = new Refusal(EPOCH, "too-few-reachable", "too few are reachable", Map.of(), NOON);
 
         // When
         Headline headline = headline();
@@ -115,11 +127,9 @@ class HeadlineTest {
     @Test
     void shouldFollowTheWritesWhileTheyMove() {
         // Given
-        parts.put("suspicion", new Suspicion(EPOCH, "pg1", NOON, List.of("a")));
+        suspicion = new Suspicion(EPOCH, "pg1", NOON, List.of("a"));
         Headline suspected = headline();
-        parts.put(
-                "journal",
-                Journal.begin(EPOCH.next(), 1, Journal.Kind.FAILOVER, "pg1", "dead", NOON));
+        journal = Journal.begin(EPOCH.next(), 1, Journal.Kind.FAILOVER, "pg1", "dead", NOON);
 
         // When
         Headline moving = headline();
@@ -137,9 +147,9 @@ class HeadlineTest {
     @Test
     void shouldWarnWhereNobodyCouldReplaceThePrimary() {
         // Given
-        parts.remove("decider");
+        decider = null;
         Headline alone = headline();
-        parts.put("quorum", false);
+        quorum = false;
 
         // When
         Headline withoutStore = headline();
@@ -156,8 +166,8 @@ class HeadlineTest {
     @Test
     void shouldSayThatNobodyTakesWritesWithoutTheStore() {
         // Given
-        parts.put("quorum", false);
-        parts.put("nodes", List.of(node("pg1", "standby", "not streaming")));
+        quorum = false;
+        nodes = List.of(node("pg1", NodeRole.STANDBY, Kind.NOT_STREAMING, ""));
 
         // When
         Headline headline = headline();
@@ -194,25 +204,99 @@ class HeadlineTest {
                                 Tone.TROUBLE, "Writes wait: pg2 refuses connections; start it."));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "STANDBY, STREAMING, '', true",
+        "STANDBY, DELAYED, '', true",
+        "STANDBY, STREAMING, ', replay paused', false",
+        "STANDBY, NOT_STREAMING, '', false",
+        "OLD_PRIMARY, STRAY_WRITABLE, '', false"
+    })
+    void shouldCountOnlyAPlainlyReplicatingStandbyAsHealthy(
+            NodeRole role, Kind kind, String details, boolean healthy) {
+        // Given
+        nodes = List.of(nodes.getFirst(), node("pg2", role, kind, details));
+
+        // When, then
+        assertThat(Shortcomings.of(status()).isEmpty()).isEqualTo(healthy);
+    }
+
+    @Test
+    void shouldNotCountAServingPoolWithARemarkAsHealthy() {
+        // Given
+        pools = List.of(servingPool("a", ""), servingPool("b", ", routes to pg2:5432 instead"));
+
+        // When, then
+        assertThat(Shortcomings.of(status()))
+                .containsExactly("pool b: serving, routes to pg2:5432 instead");
+    }
+
+    @Test
+    void shouldSerializeRolesAndStatesAsPlainStrings() {
+        // Given
+        nodes =
+                List.of(
+                        node(
+                                "pg1",
+                                NodeRole.PRIMARY_IN_RECOVERY,
+                                Kind.NOT_STREAMING,
+                                ", replay paused"));
+        pools = List.of(servingPool("a", ""));
+
+        // When, then
+        assertThat(Json.write(status()))
+                .contains(
+                        "\"role\":\"primary, in recovery\"",
+                        "\"state\":\"not streaming, replay paused\"",
+                        "\"state\":\"serving\"");
+    }
+
+    private static ClusterStatus.PoolLine servingPool(String name, String details) {
+        return new ClusterStatus.PoolLine(
+                name,
+                "pgbouncer",
+                "pg1:5432",
+                2L,
+                new PoolCondition(PoolCondition.Kind.SERVING, details));
+    }
+
     private void alert(String name, String text) {
-        List<Object> alerts = new ArrayList<>();
-        if (parts.get("alerts") instanceof List<?> known) {
-            alerts.addAll(known);
-        }
+
         alerts.add(
                 new StandingAlert("orders", name, "critical", text, "refusals.md#" + name, NOON));
-        parts.put("alerts", alerts);
     }
 
     private Headline headline() {
-        ObjectNode json = Json.mapper().createObjectNode();
-        json.put("cluster", "orders").put("at", NOON.toString());
-        for (String list : List.of("rejoins", "nodes", "pools", "vantages", "alerts", "notes")) {
-            json.putArray(list);
-        }
-        json.putObject("toReclone");
-        parts.forEach((name, part) -> json.set(name, Json.mapper().valueToTree(part)));
-        return Headline.of(Json.read(json.toString(), ClusterStatus.class));
+        return Headline.of(status());
+    }
+
+    private ClusterStatus status() {
+        return new ClusterStatus(
+                "orders",
+                NOON,
+                quorum,
+                decider,
+                topology,
+                degraded,
+                null,
+                verdict,
+                suspicion,
+                null,
+                journal,
+                refusal,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                List.of(),
+                new TreeMap<>(),
+                nodes,
+                pools,
+                List.of(),
+                alerts,
+                List.of());
     }
 
     private static Topology topology(int n) {
@@ -221,8 +305,19 @@ class HeadlineTest {
         return new Topology(EPOCH, "pg1", rule, null, 2, NOON, "failover");
     }
 
-    private static ClusterStatus.NodeLine node(String name, String role, String state) {
+    private static ClusterStatus.NodeLine node(
+            String name, NodeRole role, Kind kind, String details) {
         return new ClusterStatus.NodeLine(
-                name, "10.0.0.1:5432", role, "eu", state, 2, null, null, 2L, null, null);
+                name,
+                "10.0.0.1:5432",
+                role,
+                "eu",
+                new NodeCondition(kind, details),
+                2,
+                null,
+                null,
+                2L,
+                null,
+                null);
     }
 }

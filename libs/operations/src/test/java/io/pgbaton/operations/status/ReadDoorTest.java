@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.spec.Reads;
 import io.pgbaton.operations.status.ClusterStatus.NodeLine;
+import io.pgbaton.operations.status.NodeCondition.Kind;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,24 +14,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ReadDoorTest {
 
-    private static final NodeLine PRIMARY = node("pg1", "primary", "writable", null);
-    private static final NodeLine GOOD = node("pg2", "standby", "streaming", 1.0);
-    private static final NodeLine BEHIND = node("pg2", "standby", "streaming", 11.0);
+    private static final NodeLine PRIMARY = node("pg1", NodeRole.PRIMARY, Kind.WRITABLE, "", null);
+    private static final NodeLine GOOD = node("pg2", NodeRole.STANDBY, Kind.STREAMING, "", 1.0);
+    private static final NodeLine BEHIND = node("pg2", NodeRole.STANDBY, Kind.STREAMING, "", 11.0);
 
     @ParameterizedTest
     @CsvSource({
-        "standby, streaming, 10.0, ''",
-        "standby, 'streaming, restart pending', 0.0, ''",
-        "standby, streaming, 10.1, 'it is 10.1 s behind; reads.maxLag in the cluster file allows 10s'",
-        "standby, streaming, , its replication lag is unknown",
-        "standby, not streaming, 0.0, it does not stream from the primary: not streaming",
-        "standby, down (3/3 vantages), , it does not stream from the primary: down (3/3 vantages)",
-        "old primary, fenced, 0.0, 'it is not a standby; its role is old primary'"
+        "STANDBY, STREAMING, '', 10.0, ''",
+        "STANDBY, STREAMING, ', restart pending', 0.0, ''",
+        "STANDBY, STREAMING, '', 10.1, 'it is 10.1 s behind; reads.maxLag in the cluster file allows 10s'",
+        "STANDBY, STREAMING, '', , its replication lag is unknown",
+        "STANDBY, NOT_STREAMING, '', 0.0, it does not stream from the primary: not streaming",
+        "STANDBY, DOWN, ' (3/3 vantages)', , it does not stream from the primary: down (3/3 vantages)",
+        "OLD_PRIMARY, FENCED, '', 0.0, 'it is not a standby; its role is old primary'"
     })
     void shouldLeadToStandbysThatKeepUp(
-            String role, String state, @Nullable Double lag, String objection) {
+            NodeRole role, Kind kind, String details, @Nullable Double lag, String objection) {
         // Given
-        NodeLine node = node("pg2", role, state, lag);
+        NodeLine node = node("pg2", role, kind, details, lag);
 
         // When
         String told = door(Reads.WhenNone.PRIMARY, false, PRIMARY, node).objection(node);
@@ -56,7 +57,17 @@ class ReadDoorTest {
                 .isEqualTo("a failover or switchover is in progress");
         NodeLine silent =
                 new NodeLine(
-                        "pg1", "-", "primary", "-", "silent", null, null, null, null, null, null);
+                        "pg1",
+                        "-",
+                        NodeRole.PRIMARY,
+                        "-",
+                        new NodeCondition(Kind.SILENT, ""),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null);
         assertThat(door(Reads.WhenNone.PRIMARY, false, silent, BEHIND).objection(silent))
                 .endsWith("silent");
     }
@@ -65,7 +76,19 @@ class ReadDoorTest {
         return new ReadDoor(List.of(nodes), new Reads(Duration.ofSeconds(10), whenNone), moving);
     }
 
-    private static NodeLine node(String name, String role, String state, @Nullable Double lag) {
-        return new NodeLine(name, "10.0.0.1:5432", role, "eu", state, 1, 0L, lag, 1L, null, null);
+    private static NodeLine node(
+            String name, NodeRole role, Kind kind, String details, @Nullable Double lag) {
+        return new NodeLine(
+                name,
+                "10.0.0.1:5432",
+                role,
+                "eu",
+                new NodeCondition(kind, details),
+                1,
+                0L,
+                lag,
+                1L,
+                null,
+                null);
     }
 }
