@@ -1,5 +1,6 @@
 package io.pgbaton.scheduler.work;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.events.AlertOpened;
@@ -35,7 +36,7 @@ public record BackupContext(
                         cluster,
                         cluster,
                         name,
-                        "critical",
+                        Severity.CRITICAL.label(),
                         text,
                         "backups.md#" + name,
                         clock.instant()));

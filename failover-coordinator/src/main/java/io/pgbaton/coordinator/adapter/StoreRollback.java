@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.adapter;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Change;
@@ -72,7 +73,7 @@ public final class StoreRollback {
                 new StandingAlert(
                         cluster,
                         LOST,
-                        "critical",
+                        Severity.CRITICAL,
                         "etcd has lost all data for cluster %s, whose primary was %s in epoch %s; there is no failover if the primary dies. Run pgbaton keys restore FILE, then pgbaton apply -f FILE --recover %s"
                                 .formatted(cluster, known.primary(), known.epoch(), cluster),
                         "refusals.md#" + LOST,

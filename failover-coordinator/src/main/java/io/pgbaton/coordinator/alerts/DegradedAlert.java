@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.alerts;
 
 import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 
@@ -24,12 +25,12 @@ public final class DegradedAlert {
             alert.clear();
         } else if (rule.synchronous()) {
             alert.open(
-                    "warning",
+                    Severity.WARNING,
                     "commits wait for only %d of the %d synchronous standbys that the cluster file specifies"
                             .formatted(rule.n(), asked));
         } else {
             alert.open(
-                    "critical",
+                    Severity.CRITICAL,
                     "replication is asynchronous (n = 0): new commits may exist only on "
                             + rule.primary()
                             + ", and can be lost if it fails");

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Evidence;
@@ -38,7 +39,7 @@ public final class GrantsAlert {
             alert.clear();
         } else {
             alert.open(
-                    "critical",
+                    Severity.CRITICAL,
                     "the monitor role lacks the privilege to read the replication status on "
                             + String.join(", ", unread)
                             + ", so no failover would start; run the grants again on the primary");

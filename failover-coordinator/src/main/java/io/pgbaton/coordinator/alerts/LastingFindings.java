@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.alerts;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
@@ -96,7 +97,10 @@ final class LastingFindings {
                 before.told() || observed - before.since() >= finding.kind().patience().toNanos();
         spells.put(subject, new Spell(before.since(), now, told));
         if (told) {
-            alert(subject).open(finding.critical() ? "critical" : "warning", finding.text());
+            alert(subject)
+                    .open(
+                            finding.critical() ? Severity.CRITICAL : Severity.WARNING,
+                            finding.text());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.AppliedPool;
@@ -72,7 +73,7 @@ public final class PoolsBehind {
         if (led) {
             alert.clear();
         } else if (behind.compareTo(PATIENCE) >= 0) {
-            alert.open("critical", text(pool, applied, topology));
+            alert.open(Severity.CRITICAL, text(pool, applied, topology));
         }
     }
 

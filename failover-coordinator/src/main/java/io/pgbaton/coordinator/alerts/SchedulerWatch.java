@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.coordinator.context.Alert;
@@ -48,7 +49,7 @@ public final class SchedulerWatch {
             alert.clear();
         } else if (lasts.compareTo(PATIENCE) >= 0) {
             alert.open(
-                    "critical",
+                    Severity.CRITICAL,
                     "no backup-scheduler is active for cluster "
                             + context.spec().name()
                             + ", so no backups are taken; start one");

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.StandingVerdict;
 import io.pgbaton.coordinator.context.Alert;
@@ -74,7 +75,7 @@ final class VerdictRecorder {
         if (ALERTING.contains(judged)) {
             Alert.ofNode(context, topology.primary(), judged)
                     .open(
-                            "critical",
+                            Severity.CRITICAL,
                             "%s: %s; %s"
                                     .formatted(
                                             topology.primary(), judgement.reason(), cure(verdict)));

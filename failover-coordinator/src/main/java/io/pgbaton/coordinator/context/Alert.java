@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.context;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
@@ -32,14 +33,14 @@ public record Alert(RecoveryContext context, String subject, String name, String
     }
 
     /** Raises the alert, or updates its severity and text if it is already firing. */
-    public void open(String severity, String text) {
+    public void open(Severity severity, String text) {
         context.events()
                 .publish(
                         new AlertOpened(
                                 context.spec().name(),
                                 subject,
                                 name,
-                                severity,
+                                severity.label(),
                                 text,
                                 page + "#" + name,
                                 context.clock().instant()));

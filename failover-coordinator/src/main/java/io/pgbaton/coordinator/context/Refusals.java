@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.context;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.journal.JournalBook;
@@ -92,7 +93,7 @@ public final class Refusals {
     private void lasting(Veto veto, String reason, Instant now) {
         if (!called && veto.command().isEmpty() && !now.isBefore(since.plus(LASTING))) {
             called = true;
-            Alert.ofCluster(context, veto.label()).open("critical", reason);
+            Alert.ofCluster(context, veto.label()).open(Severity.CRITICAL, reason);
         }
     }
 
@@ -103,7 +104,9 @@ public final class Refusals {
             return;
         }
         Alert.ofCluster(context, veto.label())
-                .open("critical", reason + "; to start the failover, run " + veto.command().get());
+                .open(
+                        Severity.CRITICAL,
+                        reason + "; to start the failover, run " + veto.command().get());
     }
 
     /**

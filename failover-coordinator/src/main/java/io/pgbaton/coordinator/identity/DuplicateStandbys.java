@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.identity;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.context.Alert;
@@ -51,7 +52,7 @@ public final class DuplicateStandbys {
             Alert alert = Alert.ofNode(context, name, ALERT);
             if (since.lasts(name, duplicated ? ALERT : null).compareTo(ALERT_AFTER) >= 0) {
                 alert.open(
-                        "critical",
+                        Severity.CRITICAL,
                         "a server other than %s streams from %s with application_name %s. Its acknowledgements count as those of %s, so a failover can lose commits. Find it in pg_stat_replication, and stop it or change its application_name"
                                 .formatted(name, topology.primary(), name, name));
             } else if (!duplicated) {

@@ -5,6 +5,7 @@ import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.domain.NodeIdentity;
 import io.pgbaton.cluster.domain.ServerFacts;
 import io.pgbaton.cluster.domain.ServerInstance;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Fence;
@@ -163,12 +164,12 @@ public final class IdentityWatch implements AutoCloseable {
                 if (!moved && known.posesAsPrimary(name, rejected.facts())) {
                     records.reject(known, name, rejected.facts().instance());
                 }
-                raise(alert, "critical", rejected(known, node, rejected));
+                raise(alert, Severity.CRITICAL, rejected(known, node, rejected));
             }
             case IdentityResult.Unreachable(NodeException cause) when moved ->
                     raise(
                             alert,
-                            "warning",
+                            Severity.WARNING,
                             "the cluster file has a new address for %s, where no server can be identified (%s). pgbaton still uses %s. Correct the file, or start %s at the new address"
                                     .formatted(
                                             name,
@@ -213,7 +214,7 @@ public final class IdentityWatch implements AutoCloseable {
                                 : "");
     }
 
-    private void raise(Alert alert, String severity, String text) {
+    private void raise(Alert alert, Severity severity, String text) {
         if (since.lasts(alert.subject(), ALERT).compareTo(ALERT_AFTER) >= 0 && chores.wanted()) {
             alert.open(severity, text);
         }

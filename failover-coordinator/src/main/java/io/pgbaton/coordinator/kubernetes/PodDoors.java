@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.kubernetes;
 
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
@@ -136,7 +137,7 @@ public final class PodDoors implements AutoCloseable {
                             decider.cluster(),
                             decider.cluster(),
                             ALERT,
-                            "warning",
+                            Severity.WARNING.label(),
                             "The labels of the pods cannot be updated, so Services may route to the"
                                     + " wrong node or to a failed pool: "
                                     + trouble,

@@ -4,6 +4,7 @@ import io.pgbaton.cluster.access.ScramSecret;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.RestoredNode;
 import io.pgbaton.cluster.domain.RoleSecrets;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.PasswordFile;
 import io.pgbaton.cluster.spec.UnusablePasswordFile;
@@ -237,7 +238,7 @@ public final class Restorations {
     private void alert(String node, String why) {
         Alert.ofNode(context, node, ALERT)
                 .open(
-                        "critical",
+                        Severity.CRITICAL,
                         "%s must be restarted for the in-place restore (%s): on that host, stop PostgreSQL, run pgbaton node prepare --node %1$s --data FOLDER, and start PostgreSQL"
                                 .formatted(node, why));
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.patroni;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.alerts.PoolsBehind;
@@ -73,7 +74,7 @@ final class PatroniMaintenance {
             Alert alert = Alert.ofNode(context, node.name(), "stray-primary");
             if (stray) {
                 alert.open(
-                        "critical",
+                        Severity.CRITICAL,
                         "%s accepts writes, but Patroni's leader is %s (split brain): stop PostgreSQL on that stray primary, and restart its Patroni"
                                 .formatted(node.name(), topology.primary()));
             } else if (evidence.state(node.name()).isPresent()) {
@@ -95,7 +96,7 @@ final class PatroniMaintenance {
             degraded.clear();
         } else if (lasts.compareTo(PATIENCE) >= 0) {
             degraded.open(
-                    "critical",
+                    Severity.CRITICAL,
                     "synchronous_mode is on, but Patroni has no synchronous standby: new commits exist only on "
                             + topology.primary()
                             + ", and are lost if that node is lost; start Patroni on another member");

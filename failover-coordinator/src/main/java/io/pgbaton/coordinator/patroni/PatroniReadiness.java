@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.patroni;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
@@ -90,7 +91,7 @@ final class PatroniReadiness {
         } else if (lasts.compareTo(LASTING) >= 0) {
             Readiness readiness = new Readiness(found);
             alert.open(
-                    readiness.isCritical() ? "critical" : "warning",
+                    readiness.isCritical() ? Severity.CRITICAL : Severity.WARNING,
                     String.join("; ", readiness.told()));
         }
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.patroni;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Since;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -39,7 +40,9 @@ final class UnprovenLeaderAlert {
     void look(String why, boolean forGood) {
         Duration lasts = since.lasts(this, true);
         if (forGood || lasts.compareTo(PATIENCE) >= 0) {
-            alert.open("critical", "clients are waiting for a leader that accepts writes: " + why);
+            alert.open(
+                    Severity.CRITICAL,
+                    "clients are waiting for a leader that accepts writes: " + why);
         }
     }
 

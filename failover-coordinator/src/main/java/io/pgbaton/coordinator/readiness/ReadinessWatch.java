@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.readiness;
 
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.Alert;
@@ -202,7 +203,9 @@ public final class ReadinessWatch {
             }
         } else if (!before.defects().isEmpty()) {
             alert.open(
-                    before.isCritical() && found.isCritical() ? "critical" : "warning",
+                    before.isCritical() && found.isCritical()
+                            ? Severity.CRITICAL
+                            : Severity.WARNING,
                     String.join("; ", found.told()));
         }
     }

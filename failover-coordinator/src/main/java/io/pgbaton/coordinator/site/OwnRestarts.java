@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.site;
 
 import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Since;
@@ -80,7 +81,7 @@ final class OwnRestarts {
                                     why ->
                                             Alert.ofNode(site.recovery(), node, ALERT)
                                                     .open(
-                                                            "warning",
+                                                            Severity.WARNING,
                                                             "%s %s (%s): stop its PostgreSQL, run pgbaton node prepare --node %s --data DIRECTORY%s on that host, and start PostgreSQL again"
                                                                     .formatted(
                                                                             node, ill, why, node,

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.site;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.SiteNote;
 import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.StandingAlert;
@@ -95,7 +96,7 @@ final class SiteNews {
         stands(
                 LOST,
                 !lost.isEmpty(),
-                "warning",
+                Severity.WARNING,
                 "a replaced site had commits that the other site lacks: "
                         + String.join("; ", lost)
                         + "; once you have dealt with them, run pgbaton site ack at the site of these nodes");
@@ -129,7 +130,7 @@ final class SiteNews {
         stands(
                 BOTH,
                 !here.isEmpty() && !there.isEmpty(),
-                "critical",
+                Severity.CRITICAL,
                 "%s at site %s and %s at site %s both accept writes (split brain); the node with the lower epoch is being fenced; if this alert persists, stop that node"
                         .formatted(
                                 String.join(", ", here),
@@ -154,7 +155,7 @@ final class SiteNews {
             stands(
                     SILENT,
                     true,
-                    follows ? "critical" : "warning",
+                    follows ? Severity.CRITICAL : Severity.WARNING,
                     "no node of site %s responds; %s%s"
                             .formatted(
                                     report.other(),
@@ -177,7 +178,7 @@ final class SiteNews {
             stands(
                     LAGS,
                     !nodes.isEmpty(),
-                    whole ? "critical" : "warning",
+                    whole ? Severity.CRITICAL : Severity.WARNING,
                     "replication lag exceeds sites.maxLag or is unknown on: "
                             + String.join(", ", nodes));
         }
@@ -191,7 +192,7 @@ final class SiteNews {
                         + until.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private void stands(String name, boolean stands, String severity, String text) {
+    private void stands(String name, boolean stands, Severity severity, String text) {
         Alert alert = Alert.ofCluster(site.recovery(), name);
         if (stands) {
             alert.open(severity, text);

@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.upgrade;
 
 import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.UpgradedNode;
 import io.pgbaton.cluster.domain.UpgradedNode.Step;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
@@ -142,7 +143,7 @@ final class OtherSideWatch {
 
     private void open(String trouble, String publisher, String held) {
         alert.open(
-                "critical",
+                Severity.CRITICAL,
                 "%s; %s is retaining %s of WAL for the inactive side, and its disk will eventually fill up"
                         .formatted(trouble, publisher, held));
     }

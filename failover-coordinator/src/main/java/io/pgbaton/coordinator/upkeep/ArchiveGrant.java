@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.upkeep;
 
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ArchivePermit;
@@ -56,7 +57,7 @@ final class ArchiveGrant {
                     topology.primary(), e.getMessage());
             if (e.kind() == NodeException.Kind.SQL) {
                 alert.open(
-                        "critical",
+                        Severity.CRITICAL,
                         topology.primary()
                                 + " could not be permitted to archive WAL, and retains its WAL in the meantime: "
                                 + e.getMessage()

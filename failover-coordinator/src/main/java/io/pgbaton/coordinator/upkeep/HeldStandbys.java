@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.upkeep;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.HeldLog;
@@ -152,7 +153,7 @@ final class HeldStandbys {
     private void alert(String node, String why) {
         Alert.ofNode(context, node, ALERT)
                 .open(
-                        "warning",
+                        Severity.WARNING,
                         "%1$s has received WAL that the new primary does not have, and its replay is paused (%2$s). Do not resume it: stop its PostgreSQL, run pgbaton node prepare --node %1$s --data DIRECTORY there, and start it. It keeps its data"
                                 .formatted(node, why));
     }

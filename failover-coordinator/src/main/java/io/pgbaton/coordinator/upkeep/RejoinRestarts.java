@@ -4,6 +4,7 @@ import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -168,7 +169,7 @@ final class RejoinRestarts {
     private void alert(String node, Ill ill, String why) {
         Alert.ofNode(context, node, ALERT)
                 .open(
-                        "warning",
+                        Severity.WARNING,
                         "%s %s (%s): stop its PostgreSQL, run pgbaton node prepare --node %s --data DIRECTORY%s on that host, and start PostgreSQL again"
                                 .formatted(node, ill.told, why, node, ill.option));
     }

@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.upkeep;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.NodeException;
@@ -190,14 +191,14 @@ public final class StreamingMaintenance implements AutoCloseable {
                     new SqlFence(context.access(promise)).fence(node, chores::wanted));
             Alert.ofNode(context, node, STRAY)
                     .open(
-                            "critical",
+                            Severity.CRITICAL,
                             node
                                     + " accepted writes although it is not the primary, and has been fenced");
         } catch (NodeException e) {
             LOG.warnf("failed to fence stray primary node=%s cause=%s", node, e.getMessage());
             Alert.ofNode(context, node, STRAY)
                     .open(
-                            "critical",
+                            Severity.CRITICAL,
                             "%s accepts writes although it is not the primary, and cannot be fenced (%s): stop it, or isolate it from clients"
                                     .formatted(node, e.getMessage()));
         }

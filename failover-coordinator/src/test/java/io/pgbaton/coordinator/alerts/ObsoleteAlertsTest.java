@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.coordinator.context.Alert;
@@ -28,11 +29,13 @@ class ObsoleteAlertsTest {
         List.of("pg1", "pg2", "removed")
                 .forEach(
                         node -> {
-                            Alert.ofNode(before, node, "restart-needed").open("warning", "text");
-                            Alert.ofNode(before, node, "stray-primary").open("critical", "text");
+                            Alert.ofNode(before, node, "restart-needed")
+                                    .open(Severity.WARNING, "text");
+                            Alert.ofNode(before, node, "stray-primary")
+                                    .open(Severity.CRITICAL, "text");
                         });
-        Alert.ofBackups(before, "backup-failed").open("critical", "text");
-        Alert.ofCluster(before, "degraded").open("warning", "text");
+        Alert.ofBackups(before, "backup-failed").open(Severity.CRITICAL, "text");
+        Alert.ofCluster(before, "degraded").open(Severity.WARNING, "text");
         await().until(() -> firing().size() == 8);
 
         // When

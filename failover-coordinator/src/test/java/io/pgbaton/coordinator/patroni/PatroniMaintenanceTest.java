@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.patroni;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.coordinator.alerts.PoolsBehind;
 import io.pgbaton.coordinator.context.Alert;
@@ -69,7 +70,7 @@ class PatroniMaintenanceTest {
         nanos += PatroniMaintenance.PATIENCE.toNanos();
         epoch++;
         keep();
-        Alert.ofCluster(context, "later").open("warning", "alerts are stored in order");
+        Alert.ofCluster(context, "later").open(Severity.WARNING, "alerts are stored in order");
 
         // Then
         await().until(() -> !fixture.told.isEmpty());

@@ -1,5 +1,6 @@
 package io.pgbaton.gateway.webhook;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
@@ -75,7 +76,7 @@ final class DeciderWatch implements AutoCloseable {
                             cluster,
                             cluster,
                             ALERT,
-                            "critical",
+                            Severity.CRITICAL.label(),
                             "no failover-coordinator manages %s: a failed primary will not be replaced, and other problems go undetected; start a failover-coordinator"
                                     .formatted(cluster),
                             "refusals.md#" + ALERT,

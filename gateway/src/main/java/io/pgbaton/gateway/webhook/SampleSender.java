@@ -1,5 +1,6 @@
 package io.pgbaton.gateway.webhook;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import io.pgbaton.cluster.store.Change;
@@ -82,7 +83,7 @@ final class SampleSender {
                 new StandingAlert(
                         receiver.name(),
                         Message.SAMPLE,
-                        "warning",
+                        Severity.WARNING,
                         "test alert from pgbaton, requested by %s: nothing is wrong; close it manually"
                                 .formatted(sample.author()),
                         "gateway.md#being-told-of-alerts",

@@ -1,5 +1,6 @@
 package io.pgbaton.gateway.webhook;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ReceiverSpec;
@@ -186,7 +187,7 @@ public final class StoreAlarm implements AutoCloseable {
         return new StandingAlert(
                 "etcd",
                 AWAY,
-                "critical",
+                Severity.CRITICAL,
                 "etcd is unreachable or has no quorum: no failover is possible for %s, so a failed primary will not be replaced%s; start the etcd members"
                         .formatted(
                                 String.join(", ", clusters),

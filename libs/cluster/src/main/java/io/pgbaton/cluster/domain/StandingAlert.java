@@ -12,9 +12,20 @@ import java.time.Instant;
  * @param since when the alert started firing; not affected by later changes to its text or severity
  */
 public record StandingAlert(
-        String subject,
-        String alert,
-        String severity,
-        String text,
-        String runbook,
-        Instant since) {}
+        String subject, String alert, String severity, String text, String runbook, Instant since) {
+
+    public StandingAlert(
+            String subject,
+            String alert,
+            Severity severity,
+            String text,
+            String runbook,
+            Instant since) {
+        this(subject, alert, severity.label(), text, runbook, since);
+    }
+
+    /** Returns whether the alert has the given severity. An unknown severity matches none. */
+    public boolean has(Severity wanted) {
+        return wanted.label().equals(severity);
+    }
+}

@@ -89,4 +89,21 @@ class StoredFormTest {
         // Then
         assertThat(read).isEqualTo(record);
     }
+
+    @Test
+    void shouldStoreASeverityByItsLabelAndKeepAnUnknownOne() {
+        // Given
+        String stored = Json.write(new StandingAlert("pg1", "a", Severity.CRITICAL, "b", "c", AT));
+
+        // When
+        StandingAlert known = Json.read(stored, StandingAlert.class);
+        StandingAlert unknown =
+                Json.read(stored.replace("critical", "notice"), StandingAlert.class);
+
+        // Then
+        assertThat(stored).contains("\"severity\":\"critical\"");
+        assertThat(known.has(Severity.CRITICAL)).isTrue();
+        assertThat(unknown.severity()).isEqualTo("notice");
+        assertThat(Severity.values()).noneMatch(unknown::has);
+    }
 }

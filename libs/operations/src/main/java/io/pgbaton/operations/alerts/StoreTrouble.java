@@ -1,5 +1,6 @@
 package io.pgbaton.operations.alerts;
 
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.store.StoreMember;
 import java.time.Instant;
@@ -58,6 +59,7 @@ public final class StoreTrouble {
     }
 
     private static StandingAlert alert(String name, String text, Instant since) {
-        return new StandingAlert("etcd", name, "critical", text, "refusals.md#" + name, since);
+        return new StandingAlert(
+                "etcd", name, Severity.CRITICAL, text, "refusals.md#" + name, since);
     }
 }

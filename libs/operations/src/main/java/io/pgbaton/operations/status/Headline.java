@@ -2,6 +2,7 @@ package io.pgbaton.operations.status;
 
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Restoration;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Suspicion;
@@ -193,7 +194,7 @@ public record Headline(Tone tone, String text) {
         if (site != null) {
             text.append(' ').append(site.told(status.at()));
         }
-        boolean critical = status.alerts().stream().anyMatch(a -> a.severity().equals("critical"));
+        boolean critical = status.alerts().stream().anyMatch(a -> a.has(Severity.CRITICAL));
         boolean wanting = status.degraded() || !status.alerts().isEmpty() || !gone.isEmpty();
         return new Headline(
                 critical ? Tone.TROUBLE : wanting ? Tone.WARNING : Tone.GOOD, text.toString());
@@ -205,7 +206,7 @@ public record Headline(Tone tone, String text) {
                 site.role() == SiteReport.Role.FOLLOWS
                         && site.otherAnswers()
                         && site.holds(status.at());
-        boolean critical = status.alerts().stream().anyMatch(a -> a.severity().equals("critical"));
+        boolean critical = status.alerts().stream().anyMatch(a -> a.has(Severity.CRITICAL));
         boolean wanting =
                 !status.alerts().isEmpty() || status.nodes().stream().anyMatch(Headline::isGone);
         Tone tone =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
@@ -189,6 +190,15 @@ class HeadlineTest {
     }
 
     @Test
+    void shouldTreatAnUnknownSeverityAsAWarning() {
+        // Given
+        alerts.add(new StandingAlert("orders", "new", "notice", "text", "refusals.md", NOON));
+
+        // When, then
+        assertThat(headline().tone()).isEqualTo(Tone.WARNING);
+    }
+
+    @Test
     void shouldBeginWithWhyWritesWait() {
         // Given
         alert("not-ready", "something");
@@ -263,7 +273,8 @@ class HeadlineTest {
     private void alert(String name, String text) {
 
         alerts.add(
-                new StandingAlert("orders", name, "critical", text, "refusals.md#" + name, NOON));
+                new StandingAlert(
+                        "orders", name, Severity.CRITICAL, text, "refusals.md#" + name, NOON));
     }
 
     private Headline headline() {
