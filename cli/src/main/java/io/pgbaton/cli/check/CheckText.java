@@ -60,7 +60,7 @@ final class CheckText {
                             + (node.follows() == null ? "" : " of " + node.follows())
                             + (node.synchronous() ? ", synchronous" : "");
             Long behind = node.behindBytes();
-            String unknown = node.role().equals("primary") ? "" : "unknown";
+            String unknown = node.role() == CheckReport.Role.PRIMARY ? "" : "unknown";
             table.row(
                     plain(node.name()),
                     plain(node.address()),

@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.alerts;
 
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.VerdictKind;
 import io.pgbaton.cluster.store.StandingVerdict;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Judgement;
@@ -27,12 +28,8 @@ import java.util.function.LongSupplier;
 final class VerdictRecorder {
 
     private static final Duration LASTING = Duration.ofSeconds(1);
-    private static final String HEALTHY = new Verdict.Healthy().label();
-    private static final Set<String> ALERTING =
-            Set.of(
-                    new Verdict.DiskFull().label(),
-                    new Verdict.ReadOnly().label(),
-                    new Verdict.NoLogins("").label());
+    private static final Set<VerdictKind> ALERTING =
+            Set.of(VerdictKind.DISK_FULL, VerdictKind.READ_ONLY, VerdictKind.NO_LOGINS);
 
     private final RecoveryContext context;
     private final JournalBook book;
@@ -49,31 +46,31 @@ final class VerdictRecorder {
 
     void update(Topology topology, Judgement judgement) {
         Verdict verdict = judgement.verdict();
-        String judged = verdict.label();
+        VerdictKind judged = verdict.kind();
         boolean lasts =
                 since.lasts(this, List.of(topology.epoch(), judged)).compareTo(LASTING) >= 0;
         boolean two = verdict instanceof Verdict.SplitBrain || verdict instanceof Verdict.Zombie;
         Optional<StandingVerdict> known = book.notices().verdict();
         boolean same =
-                known.map(k -> k.verdict().equals(judged) && k.epoch().equals(topology.epoch()))
-                        .orElse(judged.equals(HEALTHY));
+                known.map(k -> k.is(judged) && k.epoch().equals(topology.epoch()))
+                        .orElse(judged == VerdictKind.HEALTHY);
         if (same || !(lasts || two)) {
             return;
         }
         StandingVerdict next =
-                judged.equals(HEALTHY)
+                judged == VerdictKind.HEALTHY
                         ? null
                         : new StandingVerdict(
                                 topology.epoch(),
                                 topology.primary(),
-                                judged,
+                                judged.label(),
                                 context.clock().instant(),
                                 judgement.reason());
         book.notices().verdict(next);
-        known.filter(k -> ALERTING.contains(k.verdict()))
+        known.filter(k -> ALERTING.stream().anyMatch(k::is))
                 .ifPresent(k -> Alert.ofNode(context, k.primary(), k.verdict()).resolve());
         if (ALERTING.contains(judged)) {
-            Alert.ofNode(context, topology.primary(), judged)
+            Alert.ofNode(context, topology.primary(), judged.label())
                     .open(
                             Severity.CRITICAL,
                             "%s: %s; %s"

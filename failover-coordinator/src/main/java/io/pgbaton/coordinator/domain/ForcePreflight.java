@@ -40,8 +40,6 @@ public record ForcePreflight(
         @Nullable Journal open,
         Map<String, LastAnswer> last) {
 
-    private static final String DOWN = "down ";
-
     /** Runs the checks for this request, and returns the report. */
     public FailoverReport report(FailoverRequest order) {
         SortedMap<String, NodeState> standbys = standbys();
@@ -54,11 +52,7 @@ public record ForcePreflight(
         checks.add(journal());
         checks.add(candidate(candidates, order.to(), to));
         checks.add(voters(missing));
-        for (String node : suspects()) {
-            if (!missing.isEmpty() || !node.equals(topology.primary())) {
-                checks.add(down(node, order));
-            }
-        }
+        checks.addAll(downChecks(order));
         if (!order.dryRun()) {
             checks.add(accepted(missing, order));
         }
@@ -185,14 +179,21 @@ public record ForcePreflight(
                                 + ", which may have the only copy of acknowledged commits");
     }
 
-    /** Returns whether a check verifies that a node which could still accept writes is down. */
-    public static boolean restsOnDeath(Check check) {
-        return check.name().startsWith(DOWN);
+    /**
+     * Returns the checks of the report that verify that the nodes which could still accept writes
+     * are down.
+     */
+    public List<Check> downChecks(FailoverRequest order) {
+        boolean votersMissing = !missing(standbys().keySet()).isEmpty();
+        return suspects().stream()
+                .filter(node -> votersMissing || !node.equals(topology.primary()))
+                .map(node -> down(node, order))
+                .toList();
     }
 
     private Check down(String node, FailoverRequest order) {
         SignsOfLife signs = new SignsOfLife(spec, topology, evidence);
-        String name = DOWN + node;
+        String name = "down " + node;
         if (evidence.state(node).filter(NodeState::inRecovery).isPresent()) {
             return new Check(name, true, "is a standby");
         }

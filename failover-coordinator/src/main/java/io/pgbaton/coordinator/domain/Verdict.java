@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
+import io.pgbaton.cluster.domain.VerdictKind;
 import java.time.Duration;
 import java.util.List;
 
@@ -74,20 +75,25 @@ public sealed interface Verdict {
 
     /** Returns the verdict's name in events, metrics and the documentation. */
     default String label() {
+        return kind().label();
+    }
+
+    /** Returns the verdict without its details. */
+    default VerdictKind kind() {
         return switch (this) {
-            case Healthy h -> "healthy";
-            case Suspected s -> "suspected";
-            case UnreachableFrom u -> "unreachable-from";
-            case Dead d -> "dead";
-            case Silent s -> "silent";
-            case Restarting r -> "restarting";
-            case Stuck s -> "stuck";
-            case DiskFull d -> "disk-full";
-            case ReadOnly r -> "read-only";
-            case NoLogins n -> "no-logins";
-            case SplitBrain s -> "split-brain";
-            case Zombie z -> "zombie";
-            case Inconclusive i -> "inconclusive";
+            case Healthy h -> VerdictKind.HEALTHY;
+            case Suspected s -> VerdictKind.SUSPECTED;
+            case UnreachableFrom u -> VerdictKind.UNREACHABLE_FROM;
+            case Dead d -> VerdictKind.DEAD;
+            case Silent s -> VerdictKind.SILENT;
+            case Restarting r -> VerdictKind.RESTARTING;
+            case Stuck s -> VerdictKind.STUCK;
+            case DiskFull d -> VerdictKind.DISK_FULL;
+            case ReadOnly r -> VerdictKind.READ_ONLY;
+            case NoLogins n -> VerdictKind.NO_LOGINS;
+            case SplitBrain s -> VerdictKind.SPLIT_BRAIN;
+            case Zombie z -> VerdictKind.ZOMBIE;
+            case Inconclusive i -> VerdictKind.INCONCLUSIVE;
         };
     }
 

@@ -81,7 +81,7 @@ final class ForcedFailovers {
             return asked(order, topology, judgement, evidence, open);
         }
         if (open != null && undecided(order, open)) {
-            stillTrue(order, preflight(topology, judgement, evidence, open).report(order));
+            stillTrue(order, preflight(topology, judgement, evidence, open));
         }
         if (open == null) {
             FailoverRequest ended = order.ended(topology);
@@ -95,10 +95,10 @@ final class ForcedFailovers {
      * Withdraws a forced failover that could not complete immediately, if a primary that was
      * assumed to be down may be running again.
      */
-    private void stillTrue(FailoverRequest order, FailoverReport found) {
+    private void stillTrue(FailoverRequest order, ForcePreflight preflight) {
         List<String> alive =
-                found.objections().stream()
-                        .filter(ForcePreflight::restsOnDeath)
+                preflight.downChecks(order).stream()
+                        .filter(check -> !check.passed())
                         .map(SwitchoverReport.Check::detail)
                         .toList();
         if (!alive.isEmpty()) {

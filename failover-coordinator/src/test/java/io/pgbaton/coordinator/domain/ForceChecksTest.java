@@ -86,8 +86,8 @@ class ForceChecksTest {
         // When, Then
         assertThat(detail("down pg1"))
                 .isEqualTo("does not respond, and is powered off or isolated according to ann");
-        assertThat(report().checks())
-                .filteredOn(ForcePreflight::restsOnDeath)
+        assertThat(preflight().downChecks(order))
+                .isSubsetOf(report().checks())
                 .extracting(Check::name)
                 .containsExactly("down pg1");
     }
@@ -142,8 +142,8 @@ class ForceChecksTest {
 
         // When, Then
         assertThat(report().missing()).isEmpty();
-        assertThat(report().checks())
-                .filteredOn(ForcePreflight::restsOnDeath)
+        assertThat(preflight().downChecks(order))
+                .isSubsetOf(report().checks())
                 .extracting(Check::name, Check::passed)
                 .containsExactly(tuple("down pg4", false));
     }
@@ -199,17 +199,20 @@ class ForceChecksTest {
     }
 
     private FailoverReport report() {
+        return preflight().report(order);
+    }
+
+    private ForcePreflight preflight() {
         Evidence evidence = seen.evidence();
         return new ForcePreflight(
-                        Fixtures.spec(4),
-                        topology,
-                        rules,
-                        evidence,
-                        Judge.judge(Fixtures.spec(4), topology, evidence),
-                        hold,
-                        open,
-                        Map.of())
-                .report(order);
+                Fixtures.spec(4),
+                topology,
+                rules,
+                evidence,
+                Judge.judge(Fixtures.spec(4), topology, evidence),
+                hold,
+                open,
+                Map.of());
     }
 
     private Journal chosen(String node) {

@@ -1,6 +1,7 @@
 package io.pgbaton.cluster.store;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.VerdictKind;
 import java.time.Instant;
 
 /**
@@ -11,4 +12,10 @@ import java.time.Instant;
  * @param reason a one-sentence explanation
  */
 public record StandingVerdict(
-        Epoch epoch, String primary, String verdict, Instant since, String reason) {}
+        Epoch epoch, String primary, String verdict, Instant since, String reason) {
+
+    /** Returns whether this verdict is of the given kind. An unknown verdict is of none. */
+    public boolean is(VerdictKind kind) {
+        return kind.label().equals(verdict);
+    }
+}

@@ -4,15 +4,17 @@ import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines from a client's connection failure whether a certificate was the cause, and describes
- * the problem.
+ * A problem with a certificate that caused a client's connection to fail.
+ *
+ * @param text the problem, as a phrase that can follow "it" or a server's name
  */
-public final class CertificateFlaw {
+public record CertificateFlaw(Kind kind, String text) {
 
     private static final String ALERT = "Received fatal alert: ";
 
@@ -24,32 +26,56 @@ public final class CertificateFlaw {
     private static final Pattern NAME =
             Pattern.compile("(No (subject alternative|name matching)|Illegal given domain name).*");
 
-    private CertificateFlaw() {}
+    /** What is wrong with the certificate. */
+    public enum Kind {
+        /** The server's certificate has expired, or is not valid yet. */
+        OUTSIDE_VALIDITY,
+        /** No trusted CA has signed the server's certificate. */
+        UNKNOWN_CA,
+        /** The server's certificate is for another host name. */
+        WRONG_NAME,
+        /** The server has rejected the client's certificate. */
+        CLIENT_REJECTED
+    }
 
-    /**
-     * Returns the certificate problem as a phrase that can follow "it" or a server's name; null if
-     * no certificate caused the failure.
-     */
+    /** Returns the {@link #text} of a failure's certificate problem; null if it has none. */
     public static @Nullable String words(@Nullable Throwable failure) {
+        return of(failure).map(CertificateFlaw::text).orElse(null);
+    }
+
+    /** Returns the certificate problem that caused a connection failure, if there is one. */
+    public static Optional<CertificateFlaw> of(@Nullable Throwable failure) {
         for (Throwable t = failure; t != null; t = t.getCause()) {
             String said = String.valueOf(t.getMessage());
             if (t instanceof CertificateExpiredException) {
-                return "shows a certificate that has expired (%s)".formatted(said);
+                return found(
+                        Kind.OUTSIDE_VALIDITY,
+                        "shows a certificate that has expired (%s)".formatted(said));
             }
             if (t instanceof CertificateNotYetValidException) {
-                return "shows a certificate that is not valid yet (%s)".formatted(said);
+                return found(
+                        Kind.OUTSIDE_VALIDITY,
+                        "shows a certificate that is not valid yet (%s)".formatted(said));
             }
             if (t instanceof CertPathBuilderException) {
-                return "shows a certificate of an unknown authority";
+                return found(Kind.UNKNOWN_CA, "shows a certificate of an unknown authority");
             }
             if (t instanceof CertificateException && NAME.matcher(said).matches()) {
-                return "shows a certificate for another name (%s)".formatted(said);
+                return found(
+                        Kind.WRONG_NAME,
+                        "shows a certificate for another name (%s)".formatted(said));
             }
             if (t instanceof SSLException && said.contains(ALERT)) {
-                return "does not take this client's certificate (%s)"
-                        .formatted(said.substring(said.indexOf(ALERT) + ALERT.length()));
+                return found(
+                        Kind.CLIENT_REJECTED,
+                        "does not take this client's certificate (%s)"
+                                .formatted(said.substring(said.indexOf(ALERT) + ALERT.length())));
             }
         }
-        return null;
+        return Optional.empty();
+    }
+
+    private static Optional<CertificateFlaw> found(Kind kind, String text) {
+        return Optional.of(new CertificateFlaw(kind, text));
     }
 }

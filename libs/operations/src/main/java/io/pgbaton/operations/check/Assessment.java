@@ -218,7 +218,7 @@ final class Assessment {
                 server.name(),
                 sight.address().endpoint(),
                 sight.major(),
-                sight.standby() ? "standby" : "primary",
+                sight.standby() ? CheckReport.Role.STANDBY : CheckReport.Role.PRIMARY,
                 stream == null ? null : lineup.name(stream.upstream()),
                 server.synchronous(),
                 sight.standby() ? server.behind() : null,

@@ -61,10 +61,21 @@ public record CheckReport(
         }
     }
 
+    /** The role that a server reports. */
+    public enum Role {
+        PRIMARY,
+        STANDBY;
+
+        @JsonValue
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     /**
      * A server that the check queried.
      *
-     * @param role {@code primary} or {@code standby}
      * @param follows the server that it streams from; null if that is none of the queried servers
      * @param synchronous whether it is currently a synchronous standby of the primary
      * @param behindBytes its replication lag behind the primary; null if unknown
@@ -74,7 +85,7 @@ public record CheckReport(
             String name,
             String address,
             int version,
-            String role,
+            Role role,
             @Nullable String follows,
             boolean synchronous,
             @Nullable Long behindBytes,

@@ -36,28 +36,36 @@ public record PatroniAccess(@Nullable ServerAddress url, TlsFiles tls) {
         if (api.scheme().equals("http")) {
             return "does not respond with HTTP; " + addressAdvice(api);
         }
-        String flaw = CertificateFlaw.words(failure);
-        if (flaw != null && flaw.contains("unknown authority")) {
-            return tls.authority() == null
-                    ? "has a certificate from an unknown CA; pass the CA's certificate with --patroni-cacert FILE"
-                    : "has a certificate that no CA in %s has signed; use the CA of restapi.certfile"
-                            .formatted(tls.authority());
+        CertificateFlaw flaw = CertificateFlaw.of(failure).orElse(null);
+        if (flaw != null) {
+            return explain(api, flaw);
         }
-        if (flaw != null && flaw.contains("another name")) {
-            return flaw
-                    + (api.equals(url)
-                            ? "; use a host name from the certificate in the URL"
-                            : "; connect to the servers by the names in their certificates, or add the address to the certificate");
-        }
-        if (flaw != null && !flaw.contains("this client's")) {
-            return flaw + "; renew restapi.certfile, or correct the clock";
-        }
-        if (flaw == null
-                && failure instanceof SSLException
+        if (failure instanceof SSLException
                 && String.valueOf(failure.getMessage()).matches(".*(plaintext|Unrecognized).*")) {
             return "does not use TLS; use http://, without the options for certificates";
         }
         // With TLS 1.3 a server that rejects the client may only close the connection.
+        return clientRejected();
+    }
+
+    private String explain(ServerAddress api, CertificateFlaw flaw) {
+        return switch (flaw.kind()) {
+            case UNKNOWN_CA ->
+                    tls.authority() == null
+                            ? "has a certificate from an unknown CA; pass the CA's certificate with --patroni-cacert FILE"
+                            : "has a certificate that no CA in %s has signed; use the CA of restapi.certfile"
+                                    .formatted(tls.authority());
+            case WRONG_NAME ->
+                    flaw.text()
+                            + (api.equals(url)
+                                    ? "; use a host name from the certificate in the URL"
+                                    : "; connect to the servers by the names in their certificates, or add the address to the certificate");
+            case OUTSIDE_VALIDITY -> flaw.text() + "; renew restapi.certfile, or correct the clock";
+            case CLIENT_REJECTED -> clientRejected();
+        };
+    }
+
+    private String clientRejected() {
         return tls.certificate() == null
                 ? "closed the TLS connection; if restapi.verify_client is required, pass --patroni-cert and --patroni-key"
                 : "closed the TLS connection; check that the CA in restapi.cafile has signed "

@@ -186,7 +186,7 @@ final class PatroniApiReader {
         } catch (IOException e) {
             return e.getCause() == null
                     || (e.getCause() instanceof SSLHandshakeException handshake
-                            && CertificateFlaw.words(handshake) != null);
+                            && CertificateFlaw.of(handshake).isPresent());
         }
     }
 

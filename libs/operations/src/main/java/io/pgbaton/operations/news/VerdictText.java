@@ -1,5 +1,7 @@
 package io.pgbaton.operations.news;
 
+import io.pgbaton.cluster.domain.VerdictKind;
+
 /** Describes a verdict about a primary in plain words. */
 public final class VerdictText {
 
@@ -11,20 +13,25 @@ public final class VerdictText {
      * @param verdict the verdict's name, as used in events and in the documentation
      */
     public static String of(String primary, String verdict) {
+        return VerdictKind.of(verdict)
+                .map(kind -> of(primary, kind))
+                .orElse(primary + " is " + verdict);
+    }
+
+    private static String of(String primary, VerdictKind verdict) {
         return switch (verdict) {
-            case "healthy" -> primary + " is healthy and accepts writes";
-            case "suspected", "inconclusive" -> primary + " may be down";
-            case "unreachable-from" -> primary + " is unreachable from some vantages";
-            case "silent" -> primary + " does not respond";
-            case "restarting" -> primary + " is starting, stopping or in crash recovery";
-            case "stuck" -> primary + " responds, but its commits hang";
-            case "disk-full" -> primary + " has a full disk";
-            case "read-only" -> primary + " is read-only";
-            case "no-logins" -> primary + " accepts no new connections";
-            case "split-brain" ->
-                    primary + " is not the only node that accepts writes (split brain)";
-            case "zombie" -> primary + " is the primary, but an old primary also accepts writes";
-            default -> primary + " is " + verdict;
+            case HEALTHY -> primary + " is healthy and accepts writes";
+            case SUSPECTED, INCONCLUSIVE -> primary + " may be down";
+            case UNREACHABLE_FROM -> primary + " is unreachable from some vantages";
+            case SILENT -> primary + " does not respond";
+            case RESTARTING -> primary + " is starting, stopping or in crash recovery";
+            case STUCK -> primary + " responds, but its commits hang";
+            case DISK_FULL -> primary + " has a full disk";
+            case READ_ONLY -> primary + " is read-only";
+            case NO_LOGINS -> primary + " accepts no new connections";
+            case SPLIT_BRAIN -> primary + " is not the only node that accepts writes (split brain)";
+            case ZOMBIE -> primary + " is the primary, but an old primary also accepts writes";
+            case DEAD -> primary + " is dead";
         };
     }
 }

@@ -7,6 +7,7 @@ import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.VerdictKind;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.cluster.store.StandingVerdict;
 import io.pgbaton.operations.news.Story;
@@ -86,7 +87,7 @@ public record Headline(Tone tone, String text) {
         }
         if (verdict != null) {
             return new Headline(
-                    verdict.verdict().equals("unreachable-from") ? Tone.WARNING : Tone.TROUBLE,
+                    verdict.is(VerdictKind.UNREACHABLE_FROM) ? Tone.WARNING : Tone.TROUBLE,
                     judged(verdict, status.refusal()));
         }
         if (suspicion != null) {
@@ -131,7 +132,7 @@ public record Headline(Tone tone, String text) {
                 && status.journal() == null
                 && status.restoration() == null
                 && unwritable(topology, status.nodes()).isEmpty()
-                && (verdict == null || verdict.verdict().equals("unreachable-from"))
+                && (verdict == null || verdict.is(VerdictKind.UNREACHABLE_FROM))
                 && status.alerts().stream().noneMatch(a -> a.alert().equals(NO_WRITES))
                 && status.nodes().stream()
                         .noneMatch(n -> n.node().equals(topology.primary()) && isGone(n));

@@ -125,6 +125,20 @@ class HeadlineTest {
                                 "pg1 is dead, and no standby is being promoted: too few are reachable."));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "unreachable-from, WARNING, pg1 is unreachable from some vantages: why.",
+        "disk-full, TROUBLE, pg1 has a full disk: why.",
+        "overheated, TROUBLE, pg1 is overheated: why."
+    })
+    void shouldDescribeKnownAndUnknownVerdicts(String label, Tone tone, String text) {
+        // Given
+        verdict = new StandingVerdict(EPOCH, "pg1", label, NOON, "why");
+
+        // When, then
+        assertThat(headline()).isEqualTo(new Headline(tone, text));
+    }
+
     @Test
     void shouldFollowTheWritesWhileTheyMove() {
         // Given
