@@ -57,7 +57,7 @@ final class SiteStatusCommand extends ClusterCommand {
             table.row(
                     line.node(),
                     line.site(),
-                    line.state(),
+                    line.stateText(),
                     until == null ? "-" : until.truncatedTo(ChronoUnit.SECONDS).toString());
         }
         return table;

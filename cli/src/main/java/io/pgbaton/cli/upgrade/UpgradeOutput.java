@@ -27,7 +27,7 @@ final class UpgradeOutput {
 
     /** Prints the current step if it has changed, and updates the progress bar. */
     void progress(MajorUpgrade order) {
-        String doing = order.answer();
+        String doing = order.message();
         if (doing != null) {
             progress.step(doing);
         }

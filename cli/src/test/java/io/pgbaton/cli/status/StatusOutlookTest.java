@@ -56,7 +56,7 @@ class StatusOutlookTest {
         // When, then
         assertThat(status())
                 .startsWith("No failover is possible: etcd is behind.")
-                .contains("no standby would be promoted")
+                .contains("no standby can be promoted")
                 .doesNotContain(PROMISE, "is the primary");
     }
 

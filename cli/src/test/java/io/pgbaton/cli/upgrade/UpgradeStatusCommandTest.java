@@ -98,7 +98,8 @@ class UpgradeStatusCommandTest {
         assertThat(console.out())
                 .startsWith(
                         "cluster orders: PostgreSQL 17 is active, and the servers for 18 are being created\n")
-                .contains("the servers for 18 are being created; " + trouble);
+                .contains(
+                        "the servers for 18 are being created; retrying after an error: pg2 does not answer");
     }
 
     private void building(String answer) {

@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.SiteReport;
+import io.pgbaton.cluster.domain.SiteReport.State;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Sites;
@@ -63,15 +64,15 @@ public final class SiteReports {
                 lost);
     }
 
-    private static String state(SiteSight sight, String node, Topology topology) {
+    private static State state(SiteSight sight, String node, Topology topology) {
         NodeLook look = sight.of(node).orElse(null);
         if (look == null) {
-            return sight.refusing().contains(node) ? "down" : "no answer";
+            return sight.refusing().contains(node) ? State.DOWN : State.SILENT;
         }
         if (look.standby()) {
-            return look.follows(topology.epoch(), node) ? "follows" : "does not follow";
+            return look.follows(topology.epoch(), node) ? State.REPLICATING : State.NOT_REPLICATING;
         }
-        return look.takesWrites() ? SiteReport.NodeLine.WRITES : "takes no writes";
+        return look.takesWrites() ? State.WRITABLE : State.NOT_WRITABLE;
     }
 
     /**
@@ -92,7 +93,7 @@ public final class SiteReports {
                                 "%s (%s%s)"
                                         .formatted(
                                                 line.node(),
-                                                line.state(),
+                                                line.stateText(),
                                                 line.completeUntil() == null
                                                         ? ""
                                                         : ", complete until "

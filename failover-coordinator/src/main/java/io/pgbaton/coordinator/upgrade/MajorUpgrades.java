@@ -453,7 +453,10 @@ public final class MajorUpgrades {
                                         "major upgrade step failed step=%s cause=%s",
                                         name, trouble.getMessage());
                                 since.postpone(name, REST);
-                                say(order, OtherSideWatch.AGAIN + trouble.getMessage());
+                                MajorUpgrade retrying = order.retrying(trouble.getMessage());
+                                if (!retrying.equals(order)) {
+                                    answer(retrying);
+                                }
                             }
                         });
     }
@@ -465,7 +468,7 @@ public final class MajorUpgrades {
     }
 
     private void answer(MajorUpgrade order) {
-        LOG.infof("major upgrade state=%s %s", order.state(), order.answer());
+        LOG.infof("major upgrade state=%s %s", order.state(), order.message());
         MajorUpgrade before = order();
         book.requests().answer(order);
         UpgradeNews.of(decider.cluster(), before, order, context.clock().instant())

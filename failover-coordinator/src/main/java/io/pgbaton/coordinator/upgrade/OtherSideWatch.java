@@ -23,9 +23,6 @@ import java.util.stream.Stream;
  */
 final class OtherSideWatch {
 
-    /** The prefix of an upgrade's status message while a step is failing and being retried. */
-    static final String AGAIN = "tries again: ";
-
     private static final String ALERT = "upgrade-behind";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -93,9 +90,9 @@ final class OtherSideWatch {
         if (order.copy() == null) {
             return "";
         }
-        String answer = Objects.requireNonNullElse(order.answer(), "");
+
         return Stream.concat(
-                        Stream.of(answer).filter(said -> said.startsWith(AGAIN)),
+                        order.retriedFailure().stream(),
                         told.stream().map(this::stuck).filter(said -> !said.isEmpty()))
                 .collect(Collectors.joining("; "));
     }

@@ -80,7 +80,7 @@ class SiteChecksTest {
 
         // Then
         assertThat(SiteReports.behind(before, b.now().spec(), AT_A))
-                .containsExactly("pg4 (follows, complete until 2026-12-01T11:58:59Z)");
+                .containsExactly("pg4 (replicating, complete until 2026-12-01T11:58:59Z)");
         assertThat(before.told(Sights.NOON))
                 .isEqualTo(
                         "Site a is active. Site b is the standby site; its data is complete up to 2026-12-01T11:59:56Z, 4 s behind.");

@@ -32,7 +32,6 @@ public record Forecast(
         Set<String> following) {
 
     private static final String NOT_REPLACED = "automatic failover is no longer possible";
-    private static final String NOBODY = "nobody takes over: ";
 
     /** The predicted result of a failover: which node would become the primary. */
     public sealed interface Succession {
@@ -99,7 +98,7 @@ public record Forecast(
     public static Optional<Finding> unreplaced(Outlook outlook) {
         return outlook.losses().stream()
                 .findFirst()
-                .filter(loss -> loss.harm() && loss.then().startsWith(NOBODY))
+                .filter(loss -> loss.harm() && loss.noSuccessor())
                 .map(
                         loss ->
                                 Finding.critical(
@@ -129,7 +128,7 @@ public record Forecast(
                             "%s takes over, provided that the replication role can log in there; that is untested, because %s"
                                     .formatted(String.join(" or ", open.nodes()), open.why()));
             case Succession.Nobody nobody ->
-                    new Outlook.Loss(primary, !nobody.meant(), NOBODY + nobody.why());
+                    Outlook.Loss.withoutSuccessor(primary, !nobody.meant(), nobody.why());
         };
     }
 

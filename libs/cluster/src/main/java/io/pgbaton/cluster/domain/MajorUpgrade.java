@@ -51,6 +51,12 @@ public record MajorUpgrade(
      */
     public static final String SETTING = "pgbaton.upgraded";
 
+    /**
+     * The prefix of {@code answer} while a step is being retried. Other versions read and write it,
+     * so it must not change.
+     */
+    private static final String RETRYING = "tries again: ";
+
     /** The state of a major version upgrade. */
     public enum State {
         /** The servers of the new version are being created. */
@@ -192,6 +198,23 @@ public record MajorUpgrade(
         return with(file, first, publisher, copy, end, moved, next, told);
     }
 
+    /** Returns a copy of this request that reports that a step has failed and is being retried. */
+    public MajorUpgrade retrying(@Nullable String cause) {
+        return in(state, RETRYING + cause);
+    }
+
+    /** Returns a description of the failure if a step is being retried. */
+    public Optional<String> retriedFailure() {
+        return Optional.ofNullable(answer)
+                .filter(stored -> stored.startsWith(RETRYING))
+                .map(stored -> "retrying after an error: " + stored.substring(RETRYING.length()));
+    }
+
+    /** Returns {@code answer} as it is shown to operators; null if there is nothing to report. */
+    public @Nullable String message() {
+        return retriedFailure().orElse(answer);
+    }
+
     /** Returns a copy of this request with a new cluster file for the inactive side. */
     public MajorUpgrade with(String other) {
         return with(other, first, publisher, copy, end, moved, state, answer);
@@ -253,7 +276,7 @@ public record MajorUpgrade(
 
     /** Returns a short description of the upgrade's progress for operators. */
     public String told() {
-        String last = answer == null ? "" : "; " + answer;
+        String last = answer == null ? "" : "; " + message();
         return switch (state) {
             case BUILDING ->
                     "PostgreSQL %d is active, and the servers for %d are being created%s"

@@ -1,5 +1,6 @@
 package io.pgbaton.cluster.domain;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
@@ -23,8 +24,37 @@ public record Outlook(Epoch epoch, List<Loss> losses) {
      * @param harm whether clients would have to wait for an operator, either after this failure or
      *     after the next one
      * @param then the effect, as one clause
+     * @param noSuccessor whether the component is the primary, and no standby would be promoted
      */
-    public record Loss(String part, boolean harm, String then) {
+    public record Loss(
+            String part,
+            boolean harm,
+            String then,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean noSuccessor) {
+
+        private static final String NO_SUCCESSOR = "no standby can be promoted: ";
+
+        /**
+         * The prefix of {@code then} that versions before 0.5.0 store instead of {@code
+         * noSuccessor}.
+         */
+        private static final String OLD_NO_SUCCESSOR = "nobody takes over: ";
+
+        public Loss {
+            if (then.startsWith(OLD_NO_SUCCESSOR)) {
+                then = NO_SUCCESSOR + then.substring(OLD_NO_SUCCESSOR.length());
+                noSuccessor = true;
+            }
+        }
+
+        public Loss(String part, boolean harm, String then) {
+            this(part, harm, then, false);
+        }
+
+        /** Returns the loss of a primary that no standby would replace. */
+        public static Loss withoutSuccessor(String primary, boolean harm, String why) {
+            return new Loss(primary, harm, NO_SUCCESSOR + why, true);
+        }
 
         /** Returns the failure and its effect as one sentence. */
         public String told() {

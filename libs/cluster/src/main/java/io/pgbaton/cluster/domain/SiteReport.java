@@ -3,6 +3,7 @@ package io.pgbaton.cluster.domain;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -58,13 +59,51 @@ public record SiteReport(
     /**
      * The status of one node of either site.
      *
+     * @param state the stored form of a {@link State}, or a state that this version does not know
      * @param completeUntil for a standby that has the active site's data, the time up to which it
      *     has all commits; null if unknown
      */
     public record NodeLine(
             String node, String site, String state, @Nullable Instant completeUntil) {
-        /** The value of {@code state} for a primary that clients can write to. */
-        public static final String WRITES = "takes writes";
+        public NodeLine(String node, String site, State state, @Nullable Instant completeUntil) {
+            this(node, site, state.stored, completeUntil);
+        }
+
+        /** Returns the node's state as it is shown to operators. */
+        public String stateText() {
+            return knownState().map(known -> known.text).orElse(state);
+        }
+
+        private boolean writable() {
+            return knownState().equals(Optional.of(State.WRITABLE));
+        }
+
+        private Optional<State> knownState() {
+            return Arrays.stream(State.values())
+                    .filter(known -> known.stored.equals(state))
+                    .findFirst();
+        }
+    }
+
+    /**
+     * The state of a node of either site. The stored forms are values in etcd and in JSON output,
+     * and must not change.
+     */
+    public enum State {
+        DOWN("down", "down"),
+        SILENT("no answer", "not responding"),
+        REPLICATING("follows", "replicating"),
+        NOT_REPLICATING("does not follow", "not replicating"),
+        WRITABLE("takes writes", "writable"),
+        NOT_WRITABLE("takes no writes", "not writable");
+
+        private final String stored;
+        private final String text;
+
+        State(String stored, String text) {
+            this.stored = stored;
+            this.text = text;
+        }
     }
 
     public SiteReport {
@@ -145,9 +184,6 @@ public record SiteReport(
                 || (role == Role.FOLLOWS
                         && holds(now)
                         && nodes.stream()
-                                .anyMatch(
-                                        line ->
-                                                line.node().equals(primary)
-                                                        && line.state().equals(NodeLine.WRITES)));
+                                .anyMatch(line -> line.node().equals(primary) && line.writable()));
     }
 }

@@ -24,7 +24,10 @@ public record UpgradedNode(
         @Nullable Integer percent,
         Instant at) {
 
-    /** The prefix of {@code doing} while the node is blocked. */
+    /**
+     * The prefix of {@code doing} while the node is blocked. Other versions read and write it, so
+     * it must not change.
+     */
     public static final String STUCK = "cannot go on: ";
 
     /** The step that a node has reached in a major version upgrade. */

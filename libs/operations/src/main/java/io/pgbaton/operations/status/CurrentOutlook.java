@@ -80,8 +80,6 @@ final class CurrentOutlook {
     private static Outlook noFailover(Topology topology, boolean harm, String why) {
         return new Outlook(
                 topology.epoch(),
-                List.of(
-                        new Outlook.Loss(
-                                topology.primary(), harm, "no standby would be promoted: " + why)));
+                List.of(Outlook.Loss.withoutSuccessor(topology.primary(), harm, why)));
     }
 }

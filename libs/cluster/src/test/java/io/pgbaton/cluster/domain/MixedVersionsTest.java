@@ -1,0 +1,117 @@
+package io.pgbaton.cluster.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.cluster.store.Json;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the stored texts by which services of different versions signal a state to each other. */
+class MixedVersionsTest {
+
+    /** {@link Outlook.Loss} as versions before 0.5.0 declare it. */
+    record OldLoss(String part, boolean harm, String then) {}
+
+    @Test
+    void shouldRecognizeAMissingSuccessorThatAnOlderVersionStored() {
+        // Given
+        String stored = Json.write(new OldLoss("pg1", true, "nobody takes over: pg2 is down"));
+
+        // When
+        Outlook.Loss read = Json.read(stored, Outlook.Loss.class);
+
+        // Then
+        assertThat(read.noSuccessor()).isTrue();
+        assertThat(read.told())
+                .isEqualTo("If pg1 is lost, no standby can be promoted: pg2 is down.");
+    }
+
+    @Test
+    void shouldStoreAMissingSuccessorSoThatBothVersionsCanReadIt() {
+        // Given
+        Outlook.Loss loss = Outlook.Loss.withoutSuccessor("pg1", true, "pg2 is down");
+
+        // When
+        String stored = Json.write(loss);
+
+        // Then
+        assertThat(Json.read(stored, Outlook.Loss.class)).isEqualTo(loss);
+        assertThat(Json.read(stored, OldLoss.class))
+                .isEqualTo(new OldLoss("pg1", true, "no standby can be promoted: pg2 is down"));
+    }
+
+    @Test
+    void shouldStoreOtherLossesAsOlderVersionsDo() {
+        // Given
+        Outlook.Loss loss = new Outlook.Loss("pg2", false, "writes continue");
+
+        // When
+        String stored = Json.write(loss);
+
+        // Then
+        assertThat(stored).isEqualTo(Json.write(new OldLoss("pg2", false, "writes continue")));
+        assertThat(Json.read(stored, Outlook.Loss.class).noSuccessor()).isFalse();
+    }
+
+    @Test
+    void shouldStoreARetriedUpgradeStepAsOlderVersionsDo() {
+        // Given
+        MajorUpgrade begun = MajorUpgrade.begun("id", "ann", Instant.EPOCH, 17, 18, "", "b", "a");
+
+        // When
+        MajorUpgrade retrying = begun.retrying("b is down");
+
+        // Then
+        assertThat(retrying.answer()).isEqualTo("tries again: b is down");
+        assertThat(retrying.retriedFailure()).contains("retrying after an error: b is down");
+        assertThat(retrying.told()).endsWith("; retrying after an error: b is down");
+        assertThat(begun.in(begun.state(), "b is being cloned").retriedFailure()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cannot go on: the disk is full, true", "is being cloned, false"})
+    void shouldRecognizeABlockedUpgradeOfANode(String doing, boolean stuck) {
+        // Given
+        UpgradedNode node =
+                new UpgradedNode(
+                        "b", "id", UpgradedNode.Step.WORKING, null, doing, null, Instant.EPOCH);
+
+        // When, then
+        assertThat(node.stuck()).isEqualTo(stuck);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "takes writes, writable, true",
+        "takes no writes, not writable, false",
+        "follows, replicating, false",
+        "does not follow, not replicating, false",
+        "no answer, not responding, false",
+        "hibernating, hibernating, false"
+    })
+    void shouldReadTheStoredStateOfASitesNode(String stored, String shown, boolean writable) {
+        // Given
+        String json = "{\"node\":\"pg1\",\"site\":\"a\",\"state\":\"%s\"}".formatted(stored);
+
+        // When
+        SiteReport.NodeLine line = Json.read(json, SiteReport.NodeLine.class);
+        SiteReport report =
+                new SiteReport(
+                        Instant.EPOCH,
+                        "b",
+                        "a",
+                        SiteReport.Role.FOLLOWS,
+                        true,
+                        null,
+                        List.of(line),
+                        List.of());
+
+        // Then
+        assertThat(Json.write(line)).isEqualTo(json);
+        assertThat(line.stateText()).isEqualTo(shown);
+        assertThat(report.writable("pg1", Instant.EPOCH)).isEqualTo(writable);
+    }
+}
