@@ -88,7 +88,7 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
         }
         ObjectNode patch = Json.mapper().createObjectNode();
         ObjectNode metadata = patch.putObject("metadata");
-        // // With the UID, the patch is rejected if the pod has been replaced in the meantime.
+        // With the UID, the patch is rejected if the pod has been replaced in the meantime.
         metadata.put("uid", pod.get().getMetadata().getUid());
         ObjectNode labels = metadata.putObject("labels");
         changes.forEach((key, value) -> labels.put(key, value));

@@ -74,7 +74,7 @@ final class PoolEndpoints {
         }
         feed.setOutOfService(outOfService(spec, pools));
         Set<String> withdrawn = admission.withdrawn(pools);
-        // // Readmit pools before withdrawing others, so that the Service is not empty between two
+        // Readmit pools before withdrawing others, so that the Service is not empty between two
         // requests.
         pools.sort(Comparator.comparing(pool -> withdrawn.contains(pool.name())));
         for (Pool pool : pools) {

@@ -59,7 +59,7 @@ final class PatroniDrain {
     void await(PoolPauses.Look look, Epoch epoch, NodeAddress leader) throws GivenUp {
         Duration pause = plan == null ? context.timing().switchover() : plan.pause();
         Set<String> missing = look.missing(context.spec(), epoch, Deadline.after(pause));
-        // // The lease may have expired during the wait (I1).
+        // The lease may have expired during the wait (I1).
         context.guard().check(context.timing().step());
         if (missing.isEmpty() || (plan != null && plan.terminate() && queue(missing))) {
             return;

@@ -245,11 +245,11 @@ public final class PatroniEngine implements Engine {
                     evidence,
                     StreamingStandbys.ofAnySlot(spec(), evidence),
                     Set.of());
-            // // Keep the rounds frequent while Patroni has a switchover request: it may become due
+            // Keep the rounds frequent while Patroni has a switchover request: it may become due
             // at any moment.
             calm = judgement.verdict() instanceof Verdict.Healthy && state.get().move() == null;
             if (calm) {
-                // // Patroni chooses the synchronous standbys itself, and replaces one that is
+                // Patroni chooses the synchronous standbys itself, and replaces one that is
                 // lost.
                 news.foreseen(
                         topology,

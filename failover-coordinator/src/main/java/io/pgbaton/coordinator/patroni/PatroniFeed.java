@@ -84,7 +84,7 @@ public final class PatroniFeed implements AutoCloseable {
 
     /** Returns a message saying that Patroni has no leader under this prefix, with the remedy. */
     public String leaderless() {
-        // // With Citus, a group number follows the prefix (patroni/dcs/__init__.py, client_path).
+        // With Citus, a group number follows the prefix (patroni/dcs/__init__.py, client_path).
         boolean groups =
                 replica.below(prefix).stream()
                         .map(entry -> entry.path().substring(prefix.length()))

@@ -50,7 +50,7 @@ public final class PatroniHttp implements PatroniApi {
     public Answer switchover(
             ServerAddress api, ClusterSpec.@Nullable Role login, String from, String to) {
         String wish = Json.write(Map.of("leader", from, "candidate", to));
-        // // Use a new client for each request: requests are rare, and the certificates may have
+        // Use a new client for each request: requests are rare, and the certificates may have
         // been replaced since the last one.
         try (BoundedHttp http = new BoundedHttp(tls.context(), CONNECT)) {
             String authorization = login == null ? null : basic(login);

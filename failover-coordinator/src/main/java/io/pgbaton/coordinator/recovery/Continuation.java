@@ -61,7 +61,7 @@ final class Continuation {
             throw new IllegalStateException(node + " was chosen, but is not revoked");
         }
         try {
-            // // Arm in parallel with the journal write, unless n = 0: a candidate that would
+            // Arm in parallel with the journal write, unless n = 0: a candidate that would
             // acknowledge commits alone is armed only once its rule is recorded (I6).
             AsyncStep<Boolean> early =
                     candidate(chosen).rule().synchronous() ? arming(chosen, standby) : null;
@@ -100,7 +100,7 @@ final class Continuation {
         Fork fork = candidate(journal).fork();
         if (promotion.look(control) instanceof Promotion.State.Writable(int timeline)) {
             if (timeline <= fork.timeline()) {
-                // // The candidate was killed during promotion, and is writable on the old timeline
+                // The candidate was killed during promotion, and is writable on the old timeline
                 // [T10]. It must be re-cloned; its promotion is never continued.
                 return open(journal, Veto.CANDIDATE_LOST, "was killed in mid-promotion");
             }
@@ -119,7 +119,7 @@ final class Continuation {
             return open(journal, Veto.CANDIDATE_LOST, String.valueOf(e.getMessage()));
         } catch (NodeException e) {
             if (e.kind() == NodeException.Kind.SQL) {
-                // // Pausing replay fails while a promotion is in progress, so wait for the
+                // Pausing replay fails while a promotion is in progress, so wait for the
                 // timeline switch. Then arm again: the promotion may have been sent before the node
                 // was armed.
                 int timeline = promotion.awaitSwitch(control, fork);
@@ -252,7 +252,7 @@ final class Continuation {
             marker = marking.write(control, rule);
             times.ended("mark", null);
         } finally {
-            // // Wait even if writing the marker failed, so that no standby is repointed after this
+            // Wait even if writing the marker failed, so that no standby is repointed after this
             // run has ended.
             followers = sending.await();
         }

@@ -53,7 +53,7 @@ final class EarlyFence implements AutoCloseable {
                 LOG.infof("old primary fenced by SQL node=%s", node);
             }
         } catch (NodeException | RuntimeException e) {
-            // // This is the usual case: the old primary is dead, and needs no SQL fence.
+            // This is the usual case: the old primary is dead, and needs no SQL fence.
             LOG.debugf(
                     "old primary could not be fenced by SQL node=%s cause=%s",
                     node, e.getMessage());

@@ -81,7 +81,7 @@ public final class Handover {
                         "insert into pgbaton.site (epoch, site) values (%s, %s)"
                                 .formatted(planned.epoch(), Sql.literal(site)));
             } catch (NodeException e) {
-                // // It is unknown whether the baton has left the primary. The other site's nodes
+                // It is unknown whether the baton has left the primary. The other site's nodes
                 // will show that.
                 context.tellAdvanced(
                         open(),

@@ -69,7 +69,7 @@ final class HeldFollower {
      */
     Result follow(Lines lines, boolean follows, @Nullable String restoreCommand)
             throws NodeException {
-        // // Check this before reading the position: if there is no walreceiver, the end of the
+        // Check this before reading the position: if there is no walreceiver, the end of the
         // standby's WAL is final.
         boolean receiving = control.execute(RECEIVER).isTrue();
         boolean paused = ReplayMode.read(control).paused();
@@ -81,7 +81,7 @@ final class HeldFollower {
         HeldLog.Replayed replayed = log.replayedOn(line, promotable && !follows);
         HeldLog.End end = log.endOn(line);
         if (end == HeldLog.End.UNKNOWN && mark.equals(SlotNames.PAST_FORK)) {
-            // // The standby was restarted without node prepare, so it still has the WAL past the
+            // The standby was restarted without node prepare, so it still has the WAL past the
             // fork.
             end = HeldLog.End.PAST_FORK;
         }
@@ -93,7 +93,7 @@ final class HeldFollower {
         } else if (objection == null && !follows) {
             repoint(paused && !operatorPaused, restoreCommand);
         } else if (objection != null && paused && !operatorPaused && !objection.offLine()) {
-            // // A pause left over from a revocation would keep the standby from replaying the
+            // A pause left over from a revocation would keep the standby from replaying the
             // marker.
             control.execute("select pg_wal_replay_resume()");
         }

@@ -41,7 +41,7 @@ final class KeptRestoreCommand {
             if (!INSUFFICIENT_PRIVILEGE.equals(e.sqlState())) {
                 throw e;
             }
-            // // The grants of earlier versions do not allow this setting. Continue anyway: the
+            // The grants of earlier versions do not allow this setting. Continue anyway: the
             // failover matters more than the saved command.
             LOG.warnf(
                     "failed to save restore_command on the node before clearing it node=%s cause=%s",

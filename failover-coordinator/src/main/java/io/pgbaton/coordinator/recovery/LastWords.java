@@ -38,7 +38,7 @@ final class LastWords {
                 line = last(last.toString());
             }
         } catch (IOException e) {
-            // // The program was killed. Keep the output that was read so far.
+            // The program was killed. Keep the output that was read so far.
         } finally {
             over.countDown();
         }

@@ -111,7 +111,7 @@ final class ParallelRevocation implements AutoCloseable {
 
     /** Waits until all standbys are prepared, but no longer than {@code settle}. */
     void awaitPrepared(Duration settle) {
-        // // A standby that is late finishes writing its settings while clients are paused.
+        // A standby that is late finishes writing its settings while clients are paused.
         Poll.within(settle)
                 .untilSo(() -> asked.values().stream().allMatch(CompletableFuture::isDone));
     }
@@ -185,7 +185,7 @@ final class ParallelRevocation implements AutoCloseable {
     }
 
     private void deliver(NodeAccess access, String node, boolean spareHeld) {
-        // // A late revocation stops when the grace period ends. The session of one that was
+        // A late revocation stops when the grace period ends. The session of one that was
         // delivered in time stays usable for arming and repointing.
         AtomicBoolean delivered = new AtomicBoolean();
         NodeAccess wanted = access.whileWanted(() -> delivered.get() || !over);
@@ -207,7 +207,7 @@ final class ParallelRevocation implements AutoCloseable {
         } catch (ReplayHeld e) {
             replies.add(new Reply.Held(access, node, String.valueOf(e.getMessage())));
         } catch (NodeException | NotRevoked | RuntimeException | Error e) {
-            // // Report every kind of failure, or the caller would wait forever for this reply.
+            // Report every kind of failure, or the caller would wait forever for this reply.
             replies.add(new Reply.Failed(node, String.valueOf(e.getMessage())));
         } finally {
             prepared(node);
@@ -227,7 +227,7 @@ final class ParallelRevocation implements AutoCloseable {
             Revocation.Files files = revocation.look(control);
             awaitTurn(preparing);
             if (!control.isOpen()) {
-                // // A repair that was in progress has terminated this session. It has changed
+                // A repair that was in progress has terminated this session. It has changed
                 // nothing yet, so it is safe to open another.
                 control.close();
                 control = wanted.control(node);
@@ -290,7 +290,7 @@ final class ParallelRevocation implements AutoCloseable {
     @Override
     public void close() {
         stragglers();
-        // // Release the threads that are still waiting for their next stage.
+        // Release the threads that are still waiting for their next stage.
         preparing.complete(false);
         revoking.complete(false);
         revoked.values().forEach(Standby::close);

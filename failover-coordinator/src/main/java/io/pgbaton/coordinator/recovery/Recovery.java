@@ -108,7 +108,7 @@ public final class Recovery {
             context.tellAborted(open, "abandoned", order.told());
         }
         context.tellStarted(journal, false);
-        // // Do not run fence.command when an open epoch is replaced: the old primary may have
+        // Do not run fence.command when an open epoch is replaced: the old primary may have
         // become a standby of its candidate, and may be needed.
         return proceed(journal, open == null);
     }
@@ -166,7 +166,7 @@ public final class Recovery {
         List<DurabilityRule> all = Quorum.rules(topology(), book.epochs());
         Mandate mandate = mandate(journal);
         if (all.stream().anyMatch(rule -> rule.voters().contains(journal.oldPrimary()))) {
-            // // Revoke the old primary too: it may have become a standby of the candidate whose
+            // Revoke the old primary too: it may have become a standby of the candidate whose
             // rule lists it (H5).
             revocation.openAfter(fence::awaitLooked, access, journal.oldPrimary());
         }

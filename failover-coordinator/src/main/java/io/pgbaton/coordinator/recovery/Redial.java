@@ -31,7 +31,7 @@ public final class Redial {
             }
             String known = control.fileSetting("primary_conninfo");
             String plain = plain(known);
-            // // A standby without an upstream cannot reconnect. The write then only tests that it
+            // A standby without an upstream cannot reconnect. The write then only tests that it
             // can store a setting.
             boolean done = plain.isEmpty() || !plain.equals(known);
             control.set("primary_conninfo", done ? plain : plain + " ");

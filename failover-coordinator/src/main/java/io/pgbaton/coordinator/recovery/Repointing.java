@@ -74,7 +74,7 @@ final class Repointing {
             @Nullable String restoreCommand)
             throws NodeException {
         KeptRestoreCommand.giveBack(control, kept, restoreCommand);
-        // // Set this last, so that its presence in the file implies that all other settings are
+        // Set this last, so that its presence in the file implies that all other settings are
         // there.
         control.set("primary_conninfo", conninfo(control.address().node(), rule.primary()));
         control.reload();

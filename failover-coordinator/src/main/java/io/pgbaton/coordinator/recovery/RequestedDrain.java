@@ -42,7 +42,7 @@ public final class RequestedDrain implements Drain {
 
     @Override
     public void calm(Standstill standstill) throws NodeException, GivenUp {
-        // // Transactions that began during the wait are left to step 3. This call only aborts the
+        // Transactions that began during the wait are left to step 3. This call only aborts the
         // switchover if the node is a standby.
         standstill.blocking(Deadline.after(Duration.ZERO));
     }
@@ -59,7 +59,7 @@ public final class RequestedDrain implements Drain {
         ClientTransactions transactions = standstill.transactions();
         terminate(transactions, waitedFrom);
         if (transactions.ofSuperuser(waitedFrom)) {
-            // // A superuser's session can be terminated only together with all others, so do not
+            // A superuser's session can be terminated only together with all others, so do not
             // keep clients paused for the whole drain timeout.
             pause = context.timing().switchover();
         }
@@ -87,7 +87,7 @@ public final class RequestedDrain implements Drain {
                             ? transactions.blocking(pausedFrom) + "; " + plan.advice()
                             : PoolPauses.notPaused(missing, transactions, plan.advice()));
         }
-        // // A pool that never paused keeps starting new transactions. Do not terminate those.
+        // A pool that never paused keeps starting new transactions. Do not terminate those.
         String begunBy = transactions.ago(pause.dividedBy(2));
         terminate(transactions, begunBy);
         if (transactions.ofSuperuser(begunBy)) {

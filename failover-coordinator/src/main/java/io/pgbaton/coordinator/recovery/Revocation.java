@@ -242,7 +242,7 @@ public final class Revocation {
                     control.address().node());
         }
         if (files.slot().equals(SlotNames.KEEP_PAUSE) || (paused && files.upstream())) {
-            // // Clear the flag that marks an operator's pause: the next pause is pgbaton's own.
+            // Clear the flag that marks an operator's pause: the next pause is pgbaton's own.
             control.set("primary_slot_name", "");
         }
         if (paused) {

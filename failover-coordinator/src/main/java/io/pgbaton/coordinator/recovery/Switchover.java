@@ -132,13 +132,13 @@ public final class Switchover {
             context.tellStarted(journal, true);
         }
         if (context.spec().isFar(journal.oldPrimary())) {
-            // // The old primary is at the other site, so this site cannot roll back to it.
+            // The old primary is at the other site, so this site cannot roll back to it.
             return new Recovery(context, book).resume(journal);
         }
         return switch (journal.phase()) {
             case PREPARING, REVOKING -> {
                 Outcome back = rollBack(journal, journal.givenUpFor().orElse(LOST));
-                // // Continue as a recovery only if the journal is still in REVOKING. Once the
+                // Continue as a recovery only if the journal is still in REVOKING. Once the
                 // re-adoption has begun, its phase determines how to continue.
                 Optional<Journal> untouched =
                         book.open()
@@ -177,7 +177,7 @@ public final class Switchover {
                     standstill.reach(topology().epoch(), to, held(revocation, false), deadline);
             times.ended("standstill", "at " + flushed);
             chosen = choose(journal, to, flushed, revocation, deadline);
-            // // Promotable held standbys are disconnected only now, because until here a rollback
+            // Promotable held standbys are disconnected only now, because until here a rollback
             // might have needed their acknowledgements.
             standstill.endStreams(held(revocation, true), deadline);
         } catch (GivenUp | NodeException | PromiseForbids e) {

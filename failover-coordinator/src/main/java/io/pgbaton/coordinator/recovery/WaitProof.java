@@ -72,7 +72,7 @@ public final class WaitProof {
                                 try {
                                     probe.query(COMMIT, bound);
                                 } catch (NodeException e) {
-                                    // // Expected: the session is aborted below, once the commit
+                                    // Expected: the session is aborted below, once the commit
                                     // has been seen waiting.
                                 } finally {
                                     returned.set(true);

@@ -95,7 +95,7 @@ final class FarUpkeep {
                         .map(Map.Entry::getKey)
                         .toList();
         if (!apart.isEmpty()) {
-            // // Repoint one standby at a time: each needs the primary's lock briefly, and never
+            // Repoint one standby at a time: each needs the primary's lock briefly, and never
             // takes it from another session.
             site.later(
                     "send",

@@ -88,7 +88,7 @@ final class Following {
                         note -> {
                             site.book().load();
                             SiteRecord record = book.record().orElse(SiteRecord.NONE);
-                            // // This site's etcd may be empty and its nodes down. Then only the
+                            // This site's etcd may be empty and its nodes down. Then only the
                             // other site's note shows that this site was once active.
                             if (note.left() != null || !standing.ours().equals(Epoch.NONE)) {
                                 record =
@@ -141,7 +141,7 @@ final class Following {
                 .ifPresent(
                         astray -> {
                             book.record(record -> record.withAstray(astray));
-                            // // Restart nodes only while the remote primary responds: a restarted
+                            // Restart nodes only while the remote primary responds: a restarted
                             // node needs it, and cannot take over in the meantime.
                             if (sight.of(topology.primary()).isPresent()) {
                                 astray.forEach(
@@ -168,7 +168,7 @@ final class Following {
             parts.look(topology);
         }
         if (readiness.due()) {
-            // // The remote decider's token is unknown here. Using the highest token is safe,
+            // The remote decider's token is unknown here. Using the highest token is safe,
             // because a rehearsal raises no promise.
             site.later(
                     "fitness",

@@ -37,7 +37,7 @@ final class OwnRestarts {
 
     /** Restarts a standby that cannot follow the remote primary with its current data. */
     void astray(String node, Rejoin.How cure) {
-        // // Only the node's host can determine whether a rewind helps. If one restart has not
+        // Only the node's host can determine whether a rewind helps. If one restart has not
         // fixed the node, it needs a re-clone.
         boolean copied = cure == Rejoin.How.RECLONED || (since.isDue(node) && !tried.add(node));
         boolean asks = copied && site.spec().rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC;

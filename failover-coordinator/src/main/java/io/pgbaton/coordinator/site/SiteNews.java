@@ -72,7 +72,7 @@ final class SiteNews {
         if (!sight.unasked().isEmpty() || !(since.due(this, EVERY) || news)) {
             return;
         }
-        // // Reload from etcd, because the nodes write their rejoin records themselves.
+        // Reload from etcd, because the nodes write their rejoin records themselves.
         site.book().load();
         List<String> own = SiteReports.lost(site.book().site().rejoins());
         List<String> lost = new ArrayList<>(own);
@@ -110,7 +110,7 @@ final class SiteNews {
         Store store = site.decider().store();
         for (Store.RawEntry entry : store.list(Key.alertsPrefix(site.spec().name())).entries()) {
             StandingAlert alert = store.read(entry, StandingAlert.class).value();
-            // // The backup-scheduler maintains its own alerts.
+            // The backup-scheduler maintains its own alerts.
             if ((alert.runbook().startsWith(Alert.PAGE) || OF_BACKUPS.contains(alert.alert()))
                     && !OF_A_FOLLOWER.contains(alert.alert())
                     && !FollowerWatch.looksAfter(alert.alert())) {

@@ -81,7 +81,7 @@ final class TakeOrders {
     }
 
     private void force(SiteTake order, SiteTake.Force force, Topology topology, SiteSight sight) {
-        // // A remote node that appears to accept writes may have responded just before its site
+        // A remote node that appears to accept writes may have responded just before its site
         // was lost. Wait until responses from before the request have expired.
         boolean stale =
                 since.lasts(this, order.id()).compareTo(NodeLooks.COUNTS) <= 0

@@ -81,7 +81,7 @@ final class Taking {
             Optional<Journal> claimed = taking.claim(holder.getValue(), holder.getKey());
             if (claimed.isPresent()) {
 
-                // // Wait for the streams to end: a primary that shuts down first sends all its WAL
+                // Wait for the streams to end: a primary that shuts down first sends all its WAL
                 // to its standbys.
                 SiteSight still =
                         site.looks()
@@ -103,7 +103,7 @@ final class Taking {
     }
 
     private Map<String, Baton> holders(Topology followed, SiteSight sight) {
-        // // Ignore a baton if an operator has since forced a later epoch at the other site: this
+        // Ignore a baton if an operator has since forced a later epoch at the other site: this
         // site would only be replaced again.
         Epoch theirs = site.standing(sight).theirs();
         Map<String, Baton> holders = new TreeMap<>();
@@ -168,7 +168,7 @@ final class Taking {
     }
 
     private void begin(SiteTake order, Topology followed, SiteSight sight) {
-        // // Record the servers' start times, because the other site has just responded. If this
+        // Record the servers' start times, because the other site has just responded. If this
         // site later boots with a baton, it has to query the other site again.
         site.book().site().record(sight::witnessing);
         try (PoolPauses.Look pools = site.pauses().look();

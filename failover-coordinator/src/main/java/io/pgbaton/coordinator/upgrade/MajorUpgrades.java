@@ -169,7 +169,7 @@ public final class MajorUpgrades {
                 work(order, "turn", () -> turned(seen, other));
             }
             case ASKED -> {
-                // // Wait for the background task: it could put the inactive side back into
+                // Wait for the background task: it could put the inactive side back into
                 // follower mode while that side is becoming active.
                 if (busy()) {
                     return Optional.empty();
@@ -222,12 +222,12 @@ public final class MajorUpgrades {
 
     private MajorUpgrade published(MajorUpgrade order, String copy) throws NodeException {
         try (SideDatabases serving = open(context.spec(), order.publisher())) {
-            // // Record the catalogs first: changes made after the slots are created are not in the
+            // Record the catalogs first: changes made after the slots are created are not in the
             // copy.
             serving.comparison().recordCatalogBaseline();
             serving.comparison().discardRowResults();
             Lsn since = serving.replication().recreatePublicationAndSlots(SideReplication.FORTH);
-            // // Write to the WAL, or on an idle cluster the copy would keep waiting for the next
+            // Write to the WAL, or on an idle cluster the copy would keep waiting for the next
             // record.
             serving.marks().write(context.clock().millis());
             return order.copied(copy, since);
@@ -294,7 +294,7 @@ public final class MajorUpgrades {
                 }
             }
         } else if (next.state() == State.FOLLOWING && since.due("guard", GUARD)) {
-            // // Limit the comparison: on a large cluster it takes hours, and replication must be
+            // Limit the comparison: on a large cluster it takes hours, and replication must be
             // checked throughout.
             Deadline deadline = Deadline.after(GUARD);
             boolean again = since.due("all again", ALL_AGAIN);
@@ -324,7 +324,7 @@ public final class MajorUpgrades {
             side.writeGuard().makeInactive(SideReplication.switchbackPublication(order));
             comparing.with(new RowProof(serving, side));
         } catch (NodeException e) {
-            // // Logging is enough: broken replication is detected from the slots, and rows that
+            // Logging is enough: broken replication is detected from the slots, and rows that
             // were not compared are reported as unverified.
             LOG.infof(
                     "major upgrade row comparison failed side=%s cause=%s",
@@ -443,7 +443,7 @@ public final class MajorUpgrades {
                 .whenComplete(
                         (next, trouble) -> {
                             if (trouble == null) {
-                                // // Discard the result if the record has changed in the meantime,
+                                // Discard the result if the record has changed in the meantime,
                                 // for example because an operator requested the next step.
                                 if (!next.equals(order) && order.equals(known.began())) {
                                     answer(next);

@@ -74,7 +74,7 @@ final class OtherSideWatch {
         String now = stuck(order, told);
         if (!now.isEmpty()) {
             stuck = now;
-            // // Remember the failure for a while: the build is retried constantly, and appears
+            // Remember the failure for a while: the build is retried constantly, and appears
             // healthy between failures.
             since.postpone("stuck lately", SILENT);
         }
@@ -174,7 +174,7 @@ final class OtherSideWatch {
             return slots.complaints(
                     decider.dialer(), ClusterSpecReader.stored(order.file()), order, TIMEOUT);
         } catch (NodeException e) {
-            // // An unreachable inactive side does not read its slots either, which is reported
+            // An unreachable inactive side does not read its slots either, which is reported
             // separately.
             return "";
         }

@@ -123,7 +123,7 @@ public final class SideChange {
                 WayBack back = new WayBack(to, order)) {
             next.setOnce("default_transaction_read_only", "off");
             requireOwnArchive(from, to);
-            // // Take the catalogs' fingerprints before comparing them, so that any later change is
+            // Take the catalogs' fingerprints before comparing them, so that any later change is
             // detected.
             Map<String, String> catalogs = from.comparison().catalogFingerprints(to);
             requireNone(from.comparison().differences(to, catalogs.keySet()), order);
@@ -178,7 +178,7 @@ public final class SideChange {
         WayBack(SideDatabases side, MajorUpgrade order) throws NodeException {
             this.side = side;
             this.name = SideReplication.switchbackPublication(order);
-            // // Notes what other clients have written to this side so far. From now on they must
+            // Notes what other clients have written to this side so far. From now on they must
             // not write to it.
             side.writeGuard().makeInactive(name);
         }
@@ -293,7 +293,7 @@ public final class SideChange {
 
     private void awaitMark(SideDatabases from, SideDatabases to, Deadline deadline)
             throws NodeException, GivenUp {
-        // // Use a random value, not a timestamp: a clock that was set back could repeat a mark
+        // Use a random value, not a timestamp: a clock that was set back could repeat a mark
         // that arrived long ago.
         long mark = UUID.randomUUID().getMostSignificantBits();
         from.marks().write(mark);

@@ -75,7 +75,7 @@ final class DelayedSlots {
             if (state == null
                     || Boolean.TRUE.equals(state.delayed())
                     || (state.inRecovery() && state.receiver() == null)) {
-                // // A standby that is down, or still catching up, keeps its existing slot.
+                // A standby that is down, or still catching up, keeps its existing slot.
                 kept.add(SlotNames.delayed(other.name()));
             }
             if (state != null && Boolean.TRUE.equals(state.delayed())) {

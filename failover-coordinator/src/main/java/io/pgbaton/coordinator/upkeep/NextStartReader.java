@@ -105,7 +105,7 @@ final class NextStartReader {
                 new ArrayList<>(
                         new FitnessReader(PATIENCE).read(dialer, spec, node).settings().flaws());
         if (!node.name().equals(primary)) {
-            // // Test the replication login: the standby's stream may have started with a password
+            // Test the replication login: the standby's stream may have started with a password
             // that is no longer valid.
             new ReplicationLoginProbe(dialer, spec, routes)
                     .from(node.name(), List.of(primary)).stream()

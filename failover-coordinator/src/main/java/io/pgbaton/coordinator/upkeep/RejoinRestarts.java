@@ -81,7 +81,7 @@ final class RejoinRestarts {
                 later(topology.epoch(), node, Ill.FENCED);
             } else if (StreamingStandbys.follows(context.spec(), topology, node.name(), state)) {
                 if (away.remove(node.name())) {
-                    // // The node has rejoined. A later problem is unrelated to that restart, and
+                    // The node has rejoined. A later problem is unrelated to that restart, and
                     // need not wait for the retry interval.
                     since.postpone(node.name(), Duration.ZERO);
                 }

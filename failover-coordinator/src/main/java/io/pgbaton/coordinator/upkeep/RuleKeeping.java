@@ -63,7 +63,7 @@ final class RuleKeeping {
         }
         degraded.look(topology.rule());
         if (primary.senders().stream().anyMatch(s -> s.state().equals(NodeState.HIDDEN))) {
-            // // The monitor role may not read the walsenders' state, so no voter is known to be
+            // The monitor role may not read the walsenders' state, so no voter is known to be
             // gone.
             return;
         }

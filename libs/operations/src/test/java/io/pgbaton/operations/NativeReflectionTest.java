@@ -55,7 +55,7 @@ class NativeReflectionTest {
         add(MeasuredSwitchover.class, written);
         add(TakenBackup.class, written);
         Arrays.stream(SiteNote.class.getPermittedSubclasses()).forEach(note -> add(note, written));
-        // // Two cluster specs are compared by their JSON when a cluster file is applied.
+        // Two cluster specs are compared by their JSON when a cluster file is applied.
         add(ClusterSpec.class, written);
         add(MonitorClient.Answer.class, written);
 

@@ -100,7 +100,7 @@ public final class AlertBoard implements AutoCloseable {
         if (closed || (loaded && !wishes.containsKey(key) && holds(key, wish))) {
             return;
         }
-        // // A clear() must not replace a pending resolve(), whose event is always published.
+        // A clear() must not replace a pending resolve(), whose event is always published.
         if (!(wish instanceof Wish.Closed(var alert, boolean told)
                 && !told
                 && wishes.get(key) instanceof Wish.Closed)) {

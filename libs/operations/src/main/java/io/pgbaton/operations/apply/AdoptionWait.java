@@ -67,7 +67,7 @@ public final class AdoptionWait {
                     return new AdoptionEnd.Refused(refusal.get().value());
                 }
             } catch (StoreUnavailable e) {
-                // // etcd may come back before the timeout, so try again in the next poll.
+                // etcd may come back before the timeout, so try again in the next poll.
                 if (!clock.instant().isBefore(end)) {
                     throw e;
                 }

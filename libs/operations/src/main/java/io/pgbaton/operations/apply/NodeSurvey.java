@@ -22,7 +22,7 @@ public final class NodeSurvey implements AdoptionPreview {
 
     @Override
     public AdoptionPlan plan(ClusterSpec spec, @Nullable Epoch lost) {
-        // // Report an unusable password file once, instead of once for each node.
+        // Report an unusable password file once, instead of once for each node.
         PasswordFile.read(spec.credentials().control().passwordFile());
         return lost == null
                 ? AdoptionSurvey.survey(spec, dialer, TIMEOUT)

@@ -75,7 +75,7 @@ final class Assessment {
         }
         List<Server> allowed =
                 lineup.standbys().stream().filter(standby -> lead.bars(standby).isEmpty()).toList();
-        // // If the manager would promote no standby, an operator can still choose any of them.
+        // If the manager would promote no standby, an operator can still choose any of them.
         List<Server> choice = allowed.isEmpty() ? lineup.standbys() : allowed;
         List<Server> fit =
                 lineup.standbys().stream().filter(standby -> isFit(standby, readiness)).toList();
@@ -149,7 +149,7 @@ final class Assessment {
                         Defect.CLUSTER,
                         which
                                 + " is fit to take over: fix the problems reported for each standby"));
-        // // An unfit standby can often still be promoted, with a delay or with data loss.
+        // An unfit standby can often still be promoted, with a delay or with data loss.
         return Claim.unknown(which + " would be fit to take over.");
     }
 

@@ -73,7 +73,7 @@ public final class ClusterCheck {
         Lead lead = lead(visits, discovery, own, databases, request.patroni());
         Sights all = discovery.from(addresses(lead.members()));
         if (own.stream().allMatch(Sight::standby)) {
-            // // The primary may have been found only through the manager's member list.
+            // The primary may have been found only through the manager's member list.
             databases = databases(visits, Lineup.own(all));
         }
         Lineup lineup =
@@ -125,7 +125,7 @@ public final class ClusterCheck {
         if (other.isPresent()) {
             return other.get();
         }
-        // // If Patroni wrote the configuration, it is stopped or its sessions have another name.
+        // If Patroni wrote the configuration, it is stopped or its sessions have another name.
         return own.stream().anyMatch(sight -> sight.marked("patroni"))
                 ? PatroniApiReader.read(primaryFirst, api)
                 : new LedByNobody();

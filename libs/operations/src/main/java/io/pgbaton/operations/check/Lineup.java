@@ -134,7 +134,7 @@ record Lineup(List<Server> servers, List<Sight> others, List<Streams.Flow> loose
     private static @Nullable Long behind(Sights sights, Streams streams, Sight sight) {
         long behind = 0;
         Sight at = sight;
-        // // Limit the hops, because standbys may stream from each other in a cycle.
+        // Limit the hops, because standbys may stream from each other in a cycle.
         for (int hops = 0; at.standby(); hops++) {
             Streams.Flow flow = streams.of().get(at.id());
             if (flow == null || hops > streams.of().size()) {

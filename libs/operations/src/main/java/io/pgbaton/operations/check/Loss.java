@@ -62,7 +62,7 @@ final class Loss {
         }
         List<Sight.Sender> others =
                 acknowledging.stream().filter(sender -> !isOfAnHeir(sender, heirs)).toList();
-        // // Each commit is on needed() standbys. It is certain to be on a promotion candidate only
+        // Each commit is on needed() standbys. It is certain to be on a promotion candidate only
         // if there are fewer other synchronous standbys than that.
         if (others.size() >= primary.commits().names().needed()) {
             return elsewhere(others, heirs);

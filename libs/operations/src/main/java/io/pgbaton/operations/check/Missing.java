@@ -83,7 +83,7 @@ final class Missing {
      * down.
      */
     private static void signs(Server primary, Lineup lineup, Notes notes) {
-        // // Patroni also keeps a slot on the primary for a standby that streams from another
+        // Patroni also keeps a slot on the primary for a standby that streams from another
         // standby.
         List<String> present =
                 lineup.standbys().stream()

@@ -44,7 +44,7 @@ record PatroniSynchronousMode(@Nullable PatroniState state, Lineup lineup) {
         if (!state.strict() || others.stream().anyMatch(flow -> maySync(flow.sender().name()))) {
             return Optional.empty();
         }
-        // // Some versions of Patroni set synchronous_standby_names to *, which any WAL receiver
+        // Some versions of Patroni set synchronous_standby_names to *, which any WAL receiver
         // satisfies.
         if (!others.isEmpty() || primary.senders().stream().anyMatch(one -> !one.standby())) {
             return Optional.of(

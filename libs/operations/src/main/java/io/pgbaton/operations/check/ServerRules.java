@@ -138,7 +138,7 @@ final class ServerRules {
         Map<String, NodeFitness> nodes = new TreeMap<>();
         for (Server server : lineup.servers()) {
             NodeFitness fitness = server.sight().fitness();
-            // // Each server's pg_hba.conf was read for the replication role that it or its
+            // Each server's pg_hba.conf was read for the replication role that it or its
             // standbys use.
             boolean forThatRole =
                     oneRole
@@ -195,7 +195,7 @@ final class ServerRules {
         if (seen != null && !Hosts.loopback(seen)) {
             return InetAddress.ofLiteral(seen);
         }
-        // // The address that its standbys use is on the replication network.
+        // The address that its standbys use is on the replication network.
         return lineup.calledBy(server)
                 .findFirst()
                 .or(

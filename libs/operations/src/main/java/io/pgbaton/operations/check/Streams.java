@@ -47,7 +47,7 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
             of.put(next.get(), flow);
             open.values().forEach(others -> others.remove(flow));
         }
-        // // A standby that is left with one candidate stream shares it with another standby, so
+        // A standby that is left with one candidate stream shares it with another standby, so
         // one of the two is disconnected.
         open.values().removeIf(candidates -> candidates.size() < 2);
         List<Flow> loose = new ArrayList<>(all);

@@ -66,7 +66,7 @@ record WriteBlocker(boolean certain, String cause, String remedy) {
         if (sure >= names.needed()) {
             return Optional.empty();
         }
-        // // Whether a client such as pg_receivewal reconnects to a new primary depends on its own
+        // Whether a client such as pg_receivewal reconnects to a new primary depends on its own
         // settings.
         long unsure =
                 listed.stream().filter(other -> other.behind() == null).count()

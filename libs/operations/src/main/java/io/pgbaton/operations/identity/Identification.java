@@ -189,7 +189,7 @@ public final class Identification {
                 return new Witness(
                         "another server is streaming from the primary as " + node, false);
             }
-            // // I12: a server that replaces a node must also refuse the deciders of earlier
+            // I12: a server that replaces a node must also refuse the deciders of earlier
             // epochs.
             boolean promised =
                     !known.identities().nodes().containsKey(node)

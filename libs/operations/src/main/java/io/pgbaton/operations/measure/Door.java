@@ -63,7 +63,7 @@ public final class Door {
     Session open(NodeDialer dialer) throws NodeException {
         List<String> said = new ArrayList<>();
         for (NodeAddress named : login.string().servers()) {
-            // // Use a generic name: messages show both name and address, which would be the same.
+            // Use a generic name: messages show both name and address, which would be the same.
             NodeAddress server = new NodeAddress("server", named.host(), named.port());
             try {
                 Session session =

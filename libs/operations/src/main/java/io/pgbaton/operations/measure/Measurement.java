@@ -100,7 +100,7 @@ public final class Measurement {
         } catch (StoreUnavailable e) {
             problems.add("etcd: " + e.getMessage() + whatOfTheOrder(true));
         } catch (RuntimeException e) {
-            // // Still return a result, so that it can name a table that was left behind.
+            // Still return a result, so that it can name a table that was left behind.
             problems.add("unexpected: " + e + whatOfTheOrder(true));
         } finally {
             writers.stop();
@@ -189,7 +189,7 @@ public final class Measurement {
     private void judge(
             ScratchTable table, SwitchoverRequest end, WalPlace first, Writes.Moments moments) {
         Writes writes = writers.writes();
-        // // Keep the observed statistics even if the rows cannot be read back.
+        // Keep the observed statistics even if the rows cannot be read back.
         clients = writes.figures(moments, null, null);
         List<String> unproven = new ArrayList<>();
         try {

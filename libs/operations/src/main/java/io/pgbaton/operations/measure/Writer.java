@@ -100,7 +100,7 @@ final class Writer {
                 session = open;
             }
             if (!open.isOpen()) {
-                // // An application would notice the closed connection when its next statement
+                // An application would notice the closed connection when its next statement
                 // fails.
                 return failed(number, Outcome.FAILED, "the server or pool closed the connection");
             }

@@ -158,7 +158,7 @@ record OrderClient<T extends Order>(
                                             new OrderTrouble(
                                                     "no %s of %s is pending"
                                                             .formatted(noun, cluster)));
-            // // Retry on conflict: the service keeps writing its progress to the same key.
+            // Retry on conflict: the service keeps writing its progress to the same key.
             if (ConfirmedWrite.put(store, key, found, changed).isPresent()) {
                 return changed;
             }
@@ -207,7 +207,7 @@ record OrderClient<T extends Order>(
         try {
             return store.get(key);
         } catch (StoreUnavailable e) {
-            // // etcd may be available again at the next poll.
+            // etcd may be available again at the next poll.
             return Optional.empty();
         }
     }

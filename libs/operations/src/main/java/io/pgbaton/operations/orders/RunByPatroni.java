@@ -16,7 +16,7 @@ public final class RunByPatroni {
      * @throws OrderTrouble if Patroni manages the cluster
      */
     static void refuse(Store store, String cluster, String instead) {
-        // // If the file cannot be parsed, leave the decision to the service that handles the
+        // If the file cannot be parsed, leave the decision to the service that handles the
         // request.
         DeclaredFile.of(store, cluster).readable().ifPresent(spec -> refuse(spec, instead));
     }

@@ -104,7 +104,7 @@ final class ExtensionDifferences {
             perhapsUnused.add(name);
             return;
         }
-        // // grants.sql installs dblink in database postgres, where clients do not depend on it.
+        // grants.sql installs dblink in database postgres, where clients do not depend on it.
         boolean ours =
                 name.endsWith(":dblink") && databases.equals(List.of(ControlSession.DATABASE));
         pair.differs(

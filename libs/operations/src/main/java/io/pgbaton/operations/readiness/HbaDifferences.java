@@ -180,7 +180,7 @@ final class HbaDifferences {
                 (change == Change.REFUSED && servesClients(origin) ? lost : kept).add(line);
             }
         }
-        // // If the standby only narrows a line to fewer addresses, it may still cover every
+        // If the standby only narrows a line to fewer addresses, it may still cover every
         // client.
         lost.removeAll(kept);
         lost.forEach(line -> affect(line, Change.REFUSED, roles, databases).outage |= !replication);

@@ -105,7 +105,7 @@ final class LoginFitness {
         if (role == null) {
             return OF_DECIDERS + monitors;
         }
-        // // A standby's broken connection may linger for a while alongside its new one.
+        // A standby's broken connection may linger for a while alongside its new one.
         int standbys = 2 * (spec.nodes().size() - 1);
         return (role.equals(roles.control().user()) ? OF_DECIDERS : 0)
                 + (role.equals(roles.monitor().user()) ? monitors : 0)

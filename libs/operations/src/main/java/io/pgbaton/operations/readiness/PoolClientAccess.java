@@ -116,7 +116,7 @@ public final class PoolClientAccess {
         InetAddress from = client.address();
         Boolean tls = client.tls();
         String mode = tls == null ? "prefer" : tls ? "require" : "disable";
-        // // Behind NAT the primary sees a different address. Trust the pool's address only if the
+        // Behind NAT the primary sees a different address. Trust the pool's address only if the
         // primary is known to accept it.
         boolean seen =
                 from != null

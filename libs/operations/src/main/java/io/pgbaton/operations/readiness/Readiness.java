@@ -230,7 +230,7 @@ public record Readiness(
                     }
                     HbaRules.Access follows = hba.letFollow(role.user(), of.address(), mode);
                     if (follows == HbaRules.Access.NO) {
-                        // // Only pgbaton performs switchovers, after which the old primary must
+                        // Only pgbaton performs switchovers, after which the old primary must
                         // stream immediately.
                         (of.inRecovery() || keeper == Keeper.PGBATON ? following : returning)
                                 .add(from);

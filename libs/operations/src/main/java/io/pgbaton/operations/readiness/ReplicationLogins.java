@@ -39,7 +39,7 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
                                     .forEach(alike -> defect(alike, spec).ifPresent(defects::add));
                             if (all.size() == spec.nodes().size() - 1
                                     && all.stream().noneMatch(ReplicationLogins::isUntested)) {
-                                // // The login tests have settled what the target's pg_hba.conf
+                                // The login tests have settled what the target's pg_hba.conf
                                 // left unknown.
                                 unknown.remove(target);
                             }

@@ -231,7 +231,7 @@ final class SettingsFitness {
     /** Checks that the node has enough WAL senders and replication slots to be the primary. */
     private void room() {
         int others = spec.allNodes().size() - 1;
-        // // A broken connection lingers for a while alongside its new one. The decider needs two
+        // A broken connection lingers for a while alongside its new one. The decider needs two
         // more.
         few("max_wal_senders", 2L * others + (keeper == Keeper.PGBATON ? 2 : 0));
         long foreign =

@@ -44,7 +44,7 @@ public record StandbyComparison(
                 ExtensionDifferences.compare(pair, survey);
                 CollationDifferences.compare(pair, survey);
                 if (keeper == Keeper.PGBATON) {
-                    // // Other failover managers have their own ways to preserve slots.
+                    // Other failover managers have their own ways to preserve slots.
                     SlotDifferences.compare(pair);
                 }
                 found = found.and(pair.result());

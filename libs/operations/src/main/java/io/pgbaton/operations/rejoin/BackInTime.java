@@ -58,7 +58,7 @@ public sealed interface BackInTime {
         }
         boolean made = order.id().equals(restored);
         if (order.state() == Restoration.State.DONE) {
-            // // The node missed the restore and must be copied. Its timeline number may have been
+            // The node missed the restore and must be copied. Its timeline number may have been
             // reused since, so pg_rewind could confuse the two timelines.
             return Optional.ofNullable(primary)
                     .filter(source -> data && !made && !source.equals(node))

@@ -100,10 +100,10 @@ public final class RowProof {
                                     MANY, SIZE, serving.comparison().sortsLike(follower, database));
             while (wanted.getAsBoolean()
                     && !Objects.equals(serving.ask(database, divide).single(), "0")) {
-                // // Each call divides more tables into pieces.
+                // Each call divides more tables into pieces.
             }
             while (wanted.getAsBoolean() && batch(database, false)) {
-                // // Each call compares one batch of pieces.
+                // Each call compares one batch of pieces.
             }
             if (!written.isEmpty()) {
                 List<String> equal = new ArrayList<>(written);
@@ -147,7 +147,7 @@ public final class RowProof {
         }
         while (!turns.isEmpty() && wanted.getAsBoolean()) {
             String database = turns.removeFirst();
-            // // Retry differing pieces first, because they may have changed and changed back.
+            // Retry differing pieces first, because they may have changed and changed back.
             if (batch(database, false) || batch(database, true)) {
                 turns.addLast(database);
             }
@@ -271,7 +271,7 @@ public final class RowProof {
         if (ours.isEmpty()) {
             return false;
         }
-        // // Use a random mark, not a timestamp: after a clock is set back, an old mark could be
+        // Use a random mark, not a timestamp: after a clock is set back, an old mark could be
         // mistaken for this one.
         long mark = UUID.randomUUID().getMostSignificantBits();
         serving.marks().write(mark);

@@ -88,7 +88,7 @@ final class Templates {
         here.forEach(
                 (table, sum) -> {
                     String name = RowProof.name(database, table);
-                    // // A table that the other side lacks is already reported as a catalog change.
+                    // A table that the other side lacks is already reported as a catalog change.
                     String other = there.getOrDefault(table, sum);
                     if (sum.isEmpty() || other.isEmpty()) {
                         found.add(new Difference(Kind.UNSEEN, name));

@@ -96,7 +96,7 @@ public record UpgradedCopy(Path copy, Path made, int to) {
             String superuser = server.awaitOpen(known, SUPERUSER);
             LonelyServer.write(copy.resolve("postgresql.auto.conf"), "");
             unmark(server, superuser);
-            // // The functions of an earlier release of pgbaton did not record any settings.
+            // The functions of an earlier release of pgbaton did not record any settings.
             return new Replayed(superuser, server.ask(superuser, "postgres", NEEDS).orElse(""));
         }
     }

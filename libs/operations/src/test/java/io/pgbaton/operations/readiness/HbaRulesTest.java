@@ -15,7 +15,7 @@ class HbaRulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        // // type, database, user, address, netmask, method, expected access
+        // type, database, user, address, netmask, method, expected access
         "host, replication, repl, 10.0.0.0, 255.255.255.0, scram-sha-256, YES",
         "host, replication, all, all, , scram-sha-256, YES",
         "host, replication, repl, 10.0.1.0, 255.255.255.0, scram-sha-256, NO",
@@ -26,7 +26,7 @@ class HbaRulesTest {
         "hostssl, replication, repl, all, , scram-sha-256, NO",
         "hostnossl, replication, repl, all, , scram-sha-256, YES",
         "host, replication, repl, ::, ::, scram-sha-256, NO",
-        // // Only the server can resolve these addresses.
+        // Only the server can resolve these addresses.
         "host, replication, repl, .example.org, , scram-sha-256, UNKNOWN",
         "host, replication, repl, samenet, , scram-sha-256, UNKNOWN",
         "host, replication, repl, samenet, , reject, NO",

@@ -170,7 +170,7 @@ class BackInTimeModelTest {
             next.add(world.in(State.RUNNING));
         } else if (world.order() == State.RUNNING) {
             next.add(world.in(State.CANCELLED));
-            // // The decider arms the nodes and waits for all to flush a marker, so they must be
+            // The decider arms the nodes and waits for all to flush a marker, so they must be
             // running.
             if (BackInTime.awaited(order(world), NODES, told(world)).isEmpty()
                     && world.all(Node::runs)) {
