@@ -2,9 +2,11 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.Outlook;
 import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.domain.finding.Finding.Kind;
 import io.pgbaton.coordinator.domain.finding.Findings;
+import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.domain.finding.Parts;
 import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.NodeObserved;
@@ -187,6 +189,43 @@ class FindingsTest {
         assertThat(found.subject()).isEqualTo("pg1");
         assertThat(found.critical()).isFalse();
         assertThat(found.text()).startsWith("as seen from vantage c, pg1 does not respond");
+    }
+
+    @Test
+    void shouldNotCountAnEtcdLearnerTowardTheQuorum() {
+        // Given
+        seen.answered("pg1", ALL).streaming("pg2", "pg3");
+        Parts twoVotersAndALearner =
+                new Parts(
+                        Map.of(),
+                        3,
+                        3,
+                        List.of(),
+                        Set.of(),
+                        Set.of("etcd3:2379"),
+                        Set.of(),
+                        false,
+                        null,
+                        Map.of(),
+                        Map.of(),
+                        Map.of());
+
+        // When
+        Outlook outlook =
+                new Forecast(
+                                Fixtures.spec(3),
+                                Fixtures.topology(3, 1),
+                                seen.evidence(),
+                                twoVotersAndALearner,
+                                Set.of("pg2", "pg3"))
+                        .outlook(evidence -> new Forecast.Succession.Of(List.of("pg2")));
+
+        // Then
+        assertThat(outlook.losses())
+                .filteredOn(loss -> loss.part().contains("etcd"))
+                .singleElement()
+                .extracting(Outlook.Loss::then)
+                .isEqualTo("automatic failover is no longer possible");
     }
 
     private Finding only(Kind kind, Parts parts, String... following) {

@@ -155,7 +155,7 @@ public final class Findings {
 
     private static List<Finding> storeMembers(Parts parts) {
         List<Finding> found = new ArrayList<>();
-        int members = parts.storeMembers() - parts.storeLearners().size();
+        int members = parts.storeVoters();
         int left = members - parts.storeMissing().size();
         for (String member : parts.storeMissing()) {
             boolean last = left - 1 < members / 2 + 1;

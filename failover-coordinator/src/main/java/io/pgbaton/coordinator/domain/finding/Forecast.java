@@ -139,7 +139,7 @@ public record Forecast(
         boolean last = telling.size() == spec.failover().majority();
         telling.forEach(
                 vantage -> losses.add(loss("the health-monitor of vantage " + vantage, last)));
-        int members = parts.storeMembers();
+        int members = parts.storeVoters();
         int left = members - parts.storeMissing().size();
         if (members > 0) {
             losses.add(

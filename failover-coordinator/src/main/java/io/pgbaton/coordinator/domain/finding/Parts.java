@@ -42,4 +42,9 @@ public record Parts(
             new Parts(
                     Map.of(), 0, 0, List.of(), Set.of(), Set.of(), Set.of(), false, null, Map.of(),
                     Map.of(), Map.of());
+
+    /** Returns the number of etcd members that count toward the quorum. */
+    int storeVoters() {
+        return storeMembers - storeLearners.size();
+    }
 }
