@@ -184,11 +184,15 @@ public final class StreamingMaintenance implements AutoCloseable {
         return all;
     }
 
-    private void fence(Promise promise, String node) {
+    /** Fences a node that accepts writes although it is not the primary, and raises an alert. */
+    void fence(Promise promise, String node) {
         try {
-            LOG.warnf(
-                    "stray primary detected fenced=%s",
-                    new SqlFence(context.access(promise)).fence(node, chores::wanted));
+            boolean fenced = new SqlFence(context.access(promise)).fence(node, chores::wanted);
+            LOG.warnf("stray primary detected node=%s fenced=%s", node, fenced);
+            if (!fenced) {
+                // The node is a standby by now, or this decider's term has ended.
+                return;
+            }
             Alert.ofNode(context, node, STRAY)
                     .open(
                             Severity.CRITICAL,

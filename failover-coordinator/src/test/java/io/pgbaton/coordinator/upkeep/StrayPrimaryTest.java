@@ -1,13 +1,16 @@
-package io.pgbaton.coordinator.decider;
+package io.pgbaton.coordinator.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
+import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
+import io.pgbaton.coordinator.recovery.FakeNodes;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
-import io.pgbaton.coordinator.upkeep.StreamingMaintenance;
 import io.pgbaton.events.AlertOpened;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,7 +20,7 @@ class StrayPrimaryTest {
 
     /** Fencing fails because every connection to a node of this fixture is refused. */
     @Test
-    void shouldCallAPersonWhereAStrayPrimaryCannotBeFenced() {
+    void shouldRaiseAnAlertIfAStrayPrimaryCannotBeFenced() {
         // Given
         DeciderFixture fixture = new DeciderFixture("").whole();
         fixture.answers("pg2", DeciderFixture.primary());
@@ -46,5 +49,35 @@ class StrayPrimaryTest {
                                     .contains("cannot be fenced")
                                     .contains("stop it");
                         });
+    }
+
+    @Test
+    void shouldNotReportAFenceIfTheNodeHasBecomeAStandby() {
+        // Given
+        DeciderFixture fixture = new DeciderFixture("");
+        FakeNodes nodes = new FakeNodes();
+        nodes.add("pg2").standby = true;
+        RecoveryContext alerting = fixture.alerting();
+        RecoveryContext context =
+                new RecoveryContext(
+                        alerting.spec(),
+                        nodes,
+                        alerting.guard(),
+                        alerting.timing(),
+                        alerting.events(),
+                        alerting.clock());
+        DeciderContext decider =
+                fixture.decider(
+                        new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 1, Optional::empty));
+
+        // When
+        try (StreamingMaintenance maintenance =
+                new StreamingMaintenance(
+                        decider, context, new ReadinessWatch(context, System::nanoTime))) {
+            maintenance.fence(new Promise(new Epoch(4), fixture.book.token()), "pg2");
+        }
+
+        // Then
+        assertThat(fixture.told).isEmpty();
     }
 }
