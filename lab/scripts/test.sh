@@ -110,7 +110,7 @@ if ! tell_costs && ((${#long_chosen[@]} == 0)); then
     say "a module's tests used more than twice their CPU budget: make them faster, tag tests of rare cases as long, or raise the budget in lab/test-budgets.txt and explain why"
     status=1
 fi
-if ((status == 0 && failed == 0 && tests > 0)); then note_passed "${long_chosen[@]+"${long_chosen[@]}"}"; fi
+if ((status == 0 && failed == 0 && tests > 0)); then note_passed all; else note_passed some; fi
 if ((status != 0)); then say "the test run failed (status $status): see the errors above"; fi
 line="$((tests - failed - skipped)) passed, $failed failed"
 if ((skipped > 0)); then line+=", $skipped skipped"; fi
