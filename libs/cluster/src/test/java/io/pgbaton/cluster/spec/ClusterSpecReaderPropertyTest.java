@@ -28,6 +28,18 @@ class ClusterSpecReaderPropertyTest {
         assertThat(read).isEqualTo(spec);
     }
 
+    @Property(tries = 100)
+    void shouldAgreeWithTheSchemaOnValidFiles(@ForAll long seed) {
+        // Given
+        String yaml = SpecYaml.of(any(new Random(seed)));
+
+        // When
+        List<String> errors = ClusterSchema.errors(ClusterSchema.parse(yaml));
+
+        // Then
+        assertThat(errors).as(yaml).isEmpty();
+    }
+
     @Property(tries = 2000)
     void shouldThrowNothingButInvalidSpecForMutatedText(@ForAll long seed) {
         // Given
