@@ -7,6 +7,9 @@ import io.pgbaton.cli.backup.RestoreCommand;
 import io.pgbaton.cli.check.CheckCommand;
 import io.pgbaton.cli.events.EventsCommand;
 import io.pgbaton.cli.failover.FailoverCommand;
+import io.pgbaton.cli.help.CompletionCommand;
+import io.pgbaton.cli.help.HelpLayout;
+import io.pgbaton.cli.help.OptionsCommand;
 import io.pgbaton.cli.history.HistoryCommand;
 import io.pgbaton.cli.hold.HoldCommand;
 import io.pgbaton.cli.hold.ReleaseCommand;
@@ -65,9 +68,9 @@ public final class Main {
 
     /**
      * Builds the command line with only the subcommands that the arguments name, or with all of
-     * them if the arguments name none or request help. Building the picocli model of each command
-     * takes as long as running most commands, and PostgreSQL's start waits for {@code node
-     * prepare}.
+     * them if the arguments name none, or request help or the completion script. Building the
+     * picocli model of each command takes as long as running most commands, and PostgreSQL's start
+     * waits for {@code node prepare}.
      */
     static CommandLine commandLine(
             CommandServices external, PrintWriter out, PrintWriter err, String... words) {
@@ -75,7 +78,10 @@ public final class Main {
         Map<String, Supplier<Object>> commands = commands(top);
         Set<String> named = new LinkedHashSet<>(commands.keySet());
         named.retainAll(Arrays.asList(words));
-        boolean all = named.isEmpty() || !Collections.disjoint(HELP, Arrays.asList(words));
+        boolean all =
+                named.isEmpty()
+                        || named.contains("completion")
+                        || !Collections.disjoint(HELP, Arrays.asList(words));
         CommandLine line = new CommandLine(top);
         commands.forEach(
                 (name, command) -> {
@@ -83,10 +89,10 @@ public final class Main {
                         line.addSubcommand(command.get());
                     }
                 });
-        line.getSubcommands().values().forEach(Main::style);
         addHelp(line);
         return line.setOut(out)
                 .setErr(err)
+                .setHelpFactory(new HelpLayout())
                 .setUsageHelpWidth(100)
                 .setUsageHelpAutoWidth(false)
                 .registerConverter(java.time.Duration.class, Main::duration)
@@ -118,17 +124,9 @@ public final class Main {
         commands.put("receivers", () -> ReceiversCommand.line(top));
         commands.put("keys", () -> KeysCommand.line(top));
         commands.put("node", () -> NodeCommand.line(top));
+        commands.put("options", () -> new OptionsCommand());
+        commands.put("completion", () -> new CompletionCommand());
         return commands;
-    }
-
-    /** Sets the help headings of a command and its subcommands. */
-    private static void style(CommandLine command) {
-        command.getCommandSpec()
-                .usageMessage()
-                .headerHeading("")
-                .synopsisHeading("%nUsage: ")
-                .optionListHeading("%nOptions:%n");
-        command.getSubcommands().values().forEach(Main::style);
     }
 
     /**

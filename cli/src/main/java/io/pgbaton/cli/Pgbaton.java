@@ -34,22 +34,16 @@ import picocli.CommandLine.ScopeType;
         name = "pgbaton",
         version = "pgbaton 0.1.0",
         synopsisSubcommandLabel = "COMMAND",
-        descriptionHeading = "%n",
-        optionListHeading = "%nOptions (also accepted after the command):%n",
-        commandListHeading = "%nCommands:%n",
-        description = "Manage highly available PostgreSQL clusters.",
+        header = "Manage highly available PostgreSQL clusters.",
+        description = {
+            "",
+            "Exit status: 0 success, 1 failure (a one-line error says what failed and what to do), 2 usage error."
+        },
         footer = {
-            "",
-            "In a source checkout, ./pgbaton also has these commands, which run real servers locally:",
-            "  demo    kill the primary's host and watch the failover",
-            "  lab     run a test cluster to explore: up, down, status, kill, freeze, heal, ...",
-            "  bench   measure the client downtime of a failover or switchover",
-            "  chaos   inject random faults under load, and check for lost writes",
-            "  test    build everything and run the tests",
-            "  mvn     run Maven with the required JDK",
-            "",
-            "Exit status: 0 success, 1 failure (a one-line error says what failed and what to do),",
-            "2 usage error."
+            "# Show the nodes and pools of a cluster",
+            "pgbaton status",
+            "# Show the options and examples of a command",
+            "pgbaton switchover --help"
         })
 public final class Pgbaton {
 

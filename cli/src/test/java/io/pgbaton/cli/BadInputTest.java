@@ -68,7 +68,7 @@ class BadInputTest {
                 "apply | Missing required option: '--file=FILE'",
                 "backup | Missing required subcommand: now or list",
                 "drill | Missing required subcommand: now",
-                "restore --latest | specify a destination: --to FOLDER restores a copy, --in-place",
+                "restore --latest | specify a destination: --to DIRECTORY restores a copy, --in-place",
                 "restore --in-place | specify one recovery target: either --time TIME or --latest",
                 "restore --in-place --to /srv/copy --latest | specify only one destination",
                 "restore --to /srv/copy --latest --gone pg3 | apply only to --in-place",
@@ -82,7 +82,7 @@ class BadInputTest {
                 "site take --fenced | require --force",
                 "node | Missing required subcommand: prepare",
                 "receivers remove | Missing required parameter: 'NAME'",
-                "node prepare --node pg1 | Missing required option: '--data=FOLDER'"
+                "node prepare --node pg1 | Missing required option: '--data=DIRECTORY'"
             })
     void shouldBeWrongUsage(String line, String told) {
         // When

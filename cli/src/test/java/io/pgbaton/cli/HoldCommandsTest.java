@@ -113,6 +113,6 @@ class HoldCommandsTest {
         // Then
         assertThat(exit).isZero();
         assertThat(console.out())
-                .contains("status", "events", "apply", "history", "hold", "release", "bench");
+                .contains("status", "events", "apply", "history", "hold", "release", "options");
     }
 }

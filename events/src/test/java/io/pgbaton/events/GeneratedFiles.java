@@ -8,17 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Checks the committed files that are generated from this module's records. Every build compares
- * them with fresh output; {@code -Dregenerate=true} rewrites them.
+ * Checks the committed files that are generated from the sources. Every build compares them with
+ * fresh output; {@code -Dregenerate=true} rewrites them.
  */
-final class GeneratedFiles {
+public final class GeneratedFiles {
 
     static final Path MAIN = Path.of("src/main/resources");
     static final Path GOLDEN = Path.of("src/test/resources/golden");
 
     private GeneratedFiles() {}
 
-    static void hold(Path file, String generated) {
+    public static void hold(Path file, String generated) {
         try {
             if (Boolean.getBoolean("regenerate")) {
                 Files.createDirectories(file.getParent());

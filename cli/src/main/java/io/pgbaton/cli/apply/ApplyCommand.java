@@ -50,6 +50,12 @@ import picocli.CommandLine.Option;
             "",
             "Exit status: 0 the file was applied, or stored if the command does not wait (with"
                     + " --dry-run: it can be applied; with --offline: it is valid), 1 otherwise."
+        },
+        footer = {
+            "# Show what a cluster file would change",
+            "pgbaton apply -f cluster.yaml --dry-run",
+            "# Create or update the cluster",
+            "pgbaton apply -f cluster.yaml"
         })
 public final class ApplyCommand implements Callable<Integer> {
 

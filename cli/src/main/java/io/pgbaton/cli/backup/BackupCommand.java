@@ -19,7 +19,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "backup",
         header = "Take a backup, or list the existing backups.",
-        synopsisSubcommandLabel = "COMMAND")
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {
+            "# Take a full backup",
+            "pgbaton backup now",
+            "# List the backups",
+            "pgbaton backup list"
+        })
 public final class BackupCommand implements Runnable {
 
     @Spec private CommandSpec spec;
@@ -50,6 +56,12 @@ public final class BackupCommand implements Runnable {
                         + " finish. The backup is a full backup unless you pass --incremental.",
                 "",
                 "Exit status: 0 the backup is in the repository, 1 otherwise."
+            },
+            footer = {
+                "# Take a full backup",
+                "pgbaton backup now",
+                "# Back up only the changes since the previous backup",
+                "pgbaton backup now --incremental"
             })
     static final class Now extends ClusterCommand {
 

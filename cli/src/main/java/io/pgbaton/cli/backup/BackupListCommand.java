@@ -35,6 +35,10 @@ import picocli.CommandLine.Command;
             "Restoring an incremental backup also requires the backup shown under DEPENDS ON, and any that this one depends on.",
             "",
             "Exit status: 0 the repository was read, 1 otherwise."
+        },
+        footer = {
+            "# List the backups of the cluster orders",
+            "pgbaton backup list --cluster orders"
         })
 final class BackupListCommand extends ClusterCommand {
 

@@ -18,7 +18,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "drill",
         header = "Verify the latest backup with a restore test (drill).",
-        synopsisSubcommandLabel = "COMMAND")
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {"# Test that the latest backup can be restored", "pgbaton drill now"})
 public final class DrillCommand implements Runnable {
 
     @Spec private CommandSpec spec;
@@ -53,6 +54,10 @@ public final class DrillCommand implements Runnable {
                         + " original tablespaces.",
                 "",
                 "Exit status: 0 the backup can be restored, 1 otherwise."
+            },
+            footer = {
+                "# Test that the latest backup of the cluster orders can be restored",
+                "pgbaton drill now --cluster orders"
             })
     static final class Now extends ClusterCommand {
 

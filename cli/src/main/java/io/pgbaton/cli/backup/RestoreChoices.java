@@ -28,7 +28,7 @@ record RestoreChoices(Pgbaton top, Store store, String cluster) {
 
     private static final String HOW =
             """
-            restore a separate copy:    pgbaton restore --to FOLDER --time TIME
+            restore a separate copy:    pgbaton restore --to DIRECTORY --time TIME
             restore the cluster itself: pgbaton restore --in-place --time TIME
             --latest instead of --time: recover to the end of the WAL archive""";
 

@@ -49,6 +49,12 @@ import picocli.CommandLine.Option;
                     + " restore continues even if you interrupt the command.",
             "",
             "Exit status: 0 the restore succeeded, 1 otherwise."
+        },
+        footer = {
+            "# Restore a copy to a point in time, without affecting the cluster",
+            "pgbaton restore --to /srv/copy --time 2026-11-22T02:57:00+01:00",
+            "# Restore the cluster itself, and discard all later commits",
+            "pgbaton restore --in-place --time 2026-11-22T02:57:00+01:00"
         })
 public final class RestoreCommand implements Callable<Integer> {
 
@@ -56,7 +62,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Option(
             names = "--to",
-            paramLabel = "FOLDER",
+            paramLabel = "DIRECTORY",
             description =
                     "Restore a copy into this directory, which must be empty, missing, or an earlier copy.")
     private @Nullable Path to;
@@ -155,11 +161,11 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         if (to != null && inPlace) {
             throw new WrongUsage(
-                    "specify only one destination: --to FOLDER for a copy, or --in-place");
+                    "specify only one destination: --to DIRECTORY for a copy, or --in-place");
         }
         if (moment && to == null && !inPlace) {
             throw new WrongUsage(
-                    "specify a destination: --to FOLDER restores a copy, --in-place restores the cluster itself");
+                    "specify a destination: --to DIRECTORY restores a copy, --in-place restores the cluster itself");
         }
         if ((to != null || inPlace) && latest == (time != null)) {
             throw new WrongUsage("specify one recovery target: either --time TIME or --latest");

@@ -35,12 +35,16 @@ import picocli.CommandLine.Spec;
                     + " role with pg_monitor. A superuser can check more. Starting from the servers that you"
                     + " specify, the check discovers their upstream servers and standbys.",
             "",
-            "It connects as psql does, with the PG* environment variables, service files and ~/.pgpass:",
-            "  pgbaton check -h db1 -U postgres",
-            "  pgbaton check \"host=db1,db2 user=postgres sslmode=verify-full\"",
+            "It connects as psql does, with the PG* environment variables, service files and ~/.pgpass.",
             "",
             "Exit status: 0 no problem was found and nothing is unknown, 1 there is a critical finding or no server"
                     + " could be queried, 2 usage error, 3 there are warnings or something is unknown."
+        },
+        footer = {
+            "# Check the cluster that the server db1 belongs to",
+            "pgbaton check -h db1 -U postgres",
+            "# Connect with a connection string",
+            "pgbaton check \"host=db1,db2 user=postgres sslmode=verify-full\""
         })
 public final class CheckCommand implements Callable<Integer> {
 

@@ -25,6 +25,12 @@ import picocli.CommandLine.Option;
                     + " switchovers, pool changes, alerts and backups. With --json, each line is a CloudEvent (structured JSON).",
             "",
             "The results of individual health probes are very numerous, so they are printed only with --topic observations."
+        },
+        footer = {
+            "# Print the events of the last two hours",
+            "pgbaton events --since 2h",
+            "# Watch failovers, switchovers and alerts as they occur",
+            "pgbaton events --follow --topic recovery,alerts"
         })
 public final class EventsCommand implements Callable<Integer> {
 

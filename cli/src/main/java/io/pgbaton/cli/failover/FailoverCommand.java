@@ -28,6 +28,12 @@ import picocli.CommandLine.Option;
                     + " and never skips a reachable node that has more data.",
             "",
             "Exit status: 0 another node is the primary (with --dry-run: the failover is possible), 1 otherwise."
+        },
+        footer = {
+            "# Show which node would be promoted, and the possible data loss",
+            "pgbaton failover --force --reason \"pg1 and pg2 are lost\" --dry-run",
+            "# Fail over after you have powered off the old primary",
+            "pgbaton failover --force --reason \"pg1 and pg2 are lost\" --fenced"
         })
 public final class FailoverCommand extends ClusterCommand {
 

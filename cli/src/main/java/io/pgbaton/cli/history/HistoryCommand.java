@@ -25,6 +25,12 @@ import picocli.CommandLine.Parameters;
             "",
             "With an epoch number, the command shows the steps of that failover or switchover and their times.",
             "The column MS is the time from the start to the last step, in milliseconds."
+        },
+        footer = {
+            "# List the failovers and switchovers",
+            "pgbaton history",
+            "# Show the steps of epoch 3",
+            "pgbaton history 3"
         })
 public final class HistoryCommand extends ClusterCommand {
 

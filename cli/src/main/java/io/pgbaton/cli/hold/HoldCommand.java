@@ -26,6 +26,10 @@ import picocli.CommandLine.Option;
             "",
             "A hold never leaves a cluster in an intermediate state: a failover in progress continues, and pgbaton still adjusts the"
                     + " set of synchronous standbys and re-adopts an old primary. A new hold replaces an existing one."
+        },
+        footer = {
+            "# Prevent failovers and switchovers for 30 minutes",
+            "pgbaton hold --reason \"storage maintenance\" --for 30m"
         })
 public final class HoldCommand extends ClusterCommand {
 

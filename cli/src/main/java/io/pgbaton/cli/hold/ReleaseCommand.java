@@ -18,6 +18,12 @@ import picocli.CommandLine.Option;
             "",
             "After an automatic failover, the cluster is on hold for failover.blockAfter; this command also ends"
                     + " that hold. If there is no hold, the command reports that and exits with status 0."
+        },
+        footer = {
+            "# Allow failovers again after maintenance",
+            "pgbaton release",
+            "# Acknowledge an automatic failover, but keep an operator's hold",
+            "pgbaton release --ack"
         })
 public final class ReleaseCommand extends ClusterCommand {
 

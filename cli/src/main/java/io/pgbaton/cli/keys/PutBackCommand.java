@@ -31,6 +31,10 @@ import picocli.CommandLine.Parameters;
             "The nodes' state may have changed since the file was saved. Failover therefore stays disabled until"
                     + " you confirm, for each cluster, that the state recorded on its nodes applies:"
                     + " pgbaton apply -f FILE --recover CLUSTER."
+        },
+        footer = {
+            "# Restore the saved keys into an empty etcd",
+            "pgbaton keys restore pgbaton-keys.json"
         })
 final class PutBackCommand implements Callable<Integer> {
 

@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
             "",
             "The file is readable only by the current user. It contains no passwords, only the names of"
                     + " password files."
-        })
+        },
+        footer = {"# Save the keys of all clusters", "pgbaton keys save pgbaton-keys.json"})
 final class SaveCommand implements Callable<Integer> {
 
     private final Pgbaton top;

@@ -10,7 +10,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "node",
         header = "Prepare a node to start; run this on its database host.",
-        synopsisSubcommandLabel = "prepare")
+        synopsisSubcommandLabel = "prepare",
+        footer = {
+            "# Prepare the node pg1 before PostgreSQL starts",
+            "pgbaton node prepare --node pg1 --data /var/lib/postgresql/17/main"
+        })
 public final class NodeCommand implements Runnable {
 
     @Spec private CommandSpec spec;

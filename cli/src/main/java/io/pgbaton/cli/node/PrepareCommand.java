@@ -27,6 +27,12 @@ import picocli.CommandLine.Option;
             "",
             "Exit status: 0 PostgreSQL may be started, 1 it must not be started, 3 the node has no data and there is no"
                     + " adopted cluster to clone: create a database (initdb) or a standby (pg_basebackup)."
+        },
+        footer = {
+            "# Prepare the node pg1 before PostgreSQL starts",
+            "pgbaton node prepare --node pg1 --data /srv/pgdata --bin /usr/lib/postgresql/17/bin",
+            "# Take a new base backup if pg_rewind cannot repair the node",
+            "pgbaton node prepare --node pg1 --data /srv/pgdata --reclone"
         })
 final class PrepareCommand implements Callable<Integer> {
 
@@ -42,14 +48,14 @@ final class PrepareCommand implements Callable<Integer> {
     @Option(
             names = "--data",
             required = true,
-            paramLabel = "FOLDER",
+            paramLabel = "DIRECTORY",
             description =
                     "Use this data directory. It is renamed temporarily while it is modified.")
     private Path data = Path.of("");
 
     @Option(
             names = "--bin",
-            paramLabel = "FOLDER",
+            paramLabel = "DIRECTORY",
             description =
                     "Run pg_rewind, pg_basebackup and pg_controldata from this directory (default: search the PATH).")
     private @Nullable Path bin;

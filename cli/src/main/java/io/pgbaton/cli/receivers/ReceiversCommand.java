@@ -23,7 +23,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "receivers",
         header = "List the alert receivers and their delivery status.",
-        description = {"", "To add a receiver, run pgbaton apply -f FILE; see docs/gateway.md."})
+        description = {"", "To add a receiver, run pgbaton apply -f FILE; see docs/gateway.md."},
+        footer = {"# Show whether alerts are being delivered", "pgbaton receivers"})
 public final class ReceiversCommand implements Callable<Integer> {
 
     private final Pgbaton top;

@@ -15,7 +15,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code pgbaton receivers remove}. */
-@Command(name = "remove", header = "Remove a receiver, so that it gets no more alerts.")
+@Command(
+        name = "remove",
+        header = "Remove a receiver, so that it gets no more alerts.",
+        footer = {
+            "# Stop sending alerts to the receiver on-call",
+            "pgbaton receivers remove on-call"
+        })
 final class RemoveCommand implements Callable<Integer> {
 
     private final Pgbaton top;

@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "",
             "The test alert is not resolved automatically; close it at the receiver."
-        })
+        },
+        footer = {"# Send a test alert to the receiver on-call", "pgbaton receivers test on-call"})
 final class TestCommand implements Callable<Integer> {
 
     private static final long POLL_MILLIS = 200;

@@ -31,6 +31,12 @@ import picocli.CommandLine.Option;
                     + " limit, the primary must be restarted first; the command then refuses, and prints the steps.",
             "",
             "Exit status: 0 all nodes are running again (with --dry-run: the plan was shown), 1 otherwise."
+        },
+        footer = {
+            "# Show which nodes need a restart, and for which settings",
+            "pgbaton restart --dry-run",
+            "# Restart these nodes, one at a time",
+            "pgbaton restart"
         })
 public final class RestartCommand extends ClusterCommand {
 

@@ -13,7 +13,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "ack",
         header = "Acknowledge the lost commits that this site's nodes saved, and clear the alert.",
-        description = {"", "The saved data directories are not deleted."})
+        description = {"", "The saved data directories are not deleted."},
+        footer = {"# Clear the alert after you have reviewed the lost commits", "pgbaton site ack"})
 final class AckCommand extends ClusterCommand {
     AckCommand(Pgbaton top) {
         super(top);

@@ -15,6 +15,12 @@ import picocli.CommandLine.Spec;
         description = {
             "",
             "Each site has its own etcd, so --etcd selects the site that the command applies to. See docs/sites.md."
+        },
+        footer = {
+            "# Show which site is active",
+            "pgbaton site status",
+            "# Make this site the active one",
+            "pgbaton site take"
         })
 public final class SiteCommand implements Runnable {
     @Spec private CommandSpec spec;

@@ -24,6 +24,10 @@ import picocli.CommandLine.Command;
             "The output is what this site's failover-coordinator observed in the last few seconds.",
             "",
             "Exit status: 0 the status is current, 1 no current status is available."
+        },
+        footer = {
+            "# Show the status as seen from the site that has this etcd member",
+            "pgbaton site status --etcd 10.0.2.41:2379"
         })
 final class SiteStatusCommand extends ClusterCommand {
     SiteStatusCommand(Pgbaton top) {

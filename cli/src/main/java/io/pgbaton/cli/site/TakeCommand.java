@@ -33,6 +33,12 @@ import picocli.CommandLine.Option;
                     + " last and is waiting for a response from the other site.",
             "",
             "Exit status: 0 this site is active (with --dry-run: it can become active), 1 otherwise."
+        },
+        footer = {
+            "# Switch over to this site without data loss",
+            "pgbaton site take",
+            "# Fail over to this site after the other one was lost and powered off",
+            "pgbaton site take --force --fenced --reason \"fire at site a\""
         })
 final class TakeCommand extends ClusterCommand {
     @Option(names = "--dry-run", description = "Run the pre-flight checks and change nothing.")

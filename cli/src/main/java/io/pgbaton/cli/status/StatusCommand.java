@@ -28,6 +28,12 @@ import picocli.CommandLine.Option;
                     + " the epoch of the primary that the pool was last routed to.",
             "",
             "If etcd has no quorum, the command reports that, queries only the health-monitors in --monitors, and exits with status 1."
+        },
+        footer = {
+            "# Show the status of the cluster orders",
+            "pgbaton status --cluster orders",
+            "# Wait up to five minutes until the cluster is healthy",
+            "pgbaton status --wait 5m"
         })
 public final class StatusCommand implements Callable<Integer> {
 

@@ -34,6 +34,12 @@ import picocli.CommandLine.Option;
             "",
             "Exit status: 0 the candidate is the new primary (with --dry-run: the switchover is possible), 1 otherwise. With"
                     + " --measure, 0 also means that the measurement is complete, no limit was exceeded, and no write was lost."
+        },
+        footer = {
+            "# Check whether a switchover is possible now",
+            "pgbaton switchover --dry-run",
+            "# Make pg2 the primary",
+            "pgbaton switchover --to pg2"
         })
 public final class SwitchoverCommand extends ClusterCommand {
 

@@ -19,6 +19,10 @@ import picocli.CommandLine.Option;
             "",
             "With --to, the command prints the file that the new servers would get. To run them on other"
                     + " hosts, edit that file and pass it to pgbaton major-upgrade start -f."
+        },
+        footer = {
+            "# Write the cluster file for the new servers, in order to edit it",
+            "pgbaton major-upgrade file --to 18 > orders-18.yaml"
         })
 final class FileCommand extends ClusterCommand {
 

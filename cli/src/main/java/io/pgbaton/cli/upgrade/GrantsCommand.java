@@ -16,7 +16,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "grants",
         header = "Print the psql script that a superuser must run before the upgrade.",
-        description = {"", "On the primary's host, run: pgbaton major-upgrade grants | psql"})
+        footer = {
+            "# Run the script as a superuser on the primary's host",
+            "pgbaton major-upgrade grants | psql"
+        })
 final class GrantsCommand extends ClusterCommand {
 
     GrantsCommand(Pgbaton top) {

@@ -31,6 +31,10 @@ import picocli.CommandLine.Option;
             "The command connects to the server as psql does, using PGHOST, PGPORT and PGUSER if they are set.",
             "",
             "Exit status: 0 the schema can be upgraded, 1 otherwise."
+        },
+        footer = {
+            "# Test whether the schema can be upgraded to PostgreSQL 18",
+            "pgbaton major-upgrade rehearse --to 18"
         })
 final class RehearseCommand extends ClusterCommand {
 
@@ -44,9 +48,9 @@ final class RehearseCommand extends ClusterCommand {
 
     @Option(
             names = "--folder",
-            paramLabel = "FOLDER",
+            paramLabel = "DIRECTORY",
             description =
-                    "Create the temporary schema-only copy in this directory (default: ${DEFAULT-VALUE}).")
+                    "Create the temporary schema-only copy in this directory (default: /tmp).")
     private Path folder = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
 
     @Mixin private final Author author = new Author();

@@ -36,6 +36,12 @@ import picocli.CommandLine.Option;
             "The work continues if you interrupt the command; pgbaton major-upgrade status shows its progress.",
             "",
             "Exit status: 0 the new servers are replicating (with --dry-run: there are no blockers), 1 otherwise."
+        },
+        footer = {
+            "# Check whether the cluster can be upgraded to PostgreSQL 18",
+            "pgbaton major-upgrade start --to 18 --dry-run",
+            "# Create the new servers on the same hosts",
+            "pgbaton major-upgrade start --to 18"
         })
 final class StartCommand extends ClusterCommand {
 

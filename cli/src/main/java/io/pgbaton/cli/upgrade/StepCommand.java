@@ -61,7 +61,15 @@ abstract class StepCommand extends ClusterCommand {
     }
 
     /** {@code pgbaton major-upgrade switchover}. */
-    @Command(name = "switchover", header = "Switch clients to the new version; they wait briefly.")
+    @Command(
+            name = "switchover",
+            header = "Switch clients to the new version; they wait briefly.",
+            footer = {
+                "# Switch clients to the new version",
+                "pgbaton major-upgrade switchover",
+                "# Switch although a function differs between the versions",
+                "pgbaton major-upgrade switchover --agree 'function public.gross(numeric) in orders'"
+            })
     static final class Switchover extends Exchange {
 
         Switchover(Pgbaton top) {
@@ -72,7 +80,11 @@ abstract class StepCommand extends ClusterCommand {
     /** {@code pgbaton major-upgrade switchback}. */
     @Command(
             name = "switchback",
-            header = "Switch clients back to the old version; they wait briefly.")
+            header = "Switch clients back to the old version; they wait briefly.",
+            footer = {
+                "# Return to the old version after a switchover",
+                "pgbaton major-upgrade switchback"
+            })
     static final class Switchback extends Exchange {
 
         Switchback(Pgbaton top) {
@@ -84,7 +96,11 @@ abstract class StepCommand extends ClusterCommand {
     @Command(
             name = "cancel",
             header =
-                    "Cancel the upgrade and remove the new version's servers, which must not be active.")
+                    "Cancel the upgrade and remove the new version's servers, which must not be active.",
+            footer = {
+                "# Remove the new servers, and stay on the old version",
+                "pgbaton major-upgrade cancel"
+            })
     static final class Cancel extends StepCommand {
 
         Cancel(Pgbaton top) {
@@ -106,7 +122,13 @@ abstract class StepCommand extends ClusterCommand {
     @Command(
             name = "finish",
             header =
-                    "Finish the upgrade and delete the old version's data. You cannot switch back afterwards.")
+                    "Finish the upgrade and delete the old version's data. You cannot switch back afterwards.",
+            footer = {
+                "# Finish the upgrade after confirming at a prompt",
+                "pgbaton major-upgrade finish",
+                "# Finish the upgrade of the cluster orders from a script",
+                "pgbaton major-upgrade finish --confirm orders"
+            })
     static final class Finish extends StepCommand {
 
         @Mixin private final TypedConfirmation confirmation = new TypedConfirmation();

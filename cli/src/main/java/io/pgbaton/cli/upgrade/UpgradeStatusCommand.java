@@ -23,6 +23,10 @@ import picocli.CommandLine.Command;
             "",
             "The progress is read from etcd. The rest is queried from the servers of both versions, as the"
                     + " control role."
+        },
+        footer = {
+            "# Show whether clients can be switched to the new version",
+            "pgbaton major-upgrade status"
         })
 final class UpgradeStatusCommand extends ClusterCommand {
 

@@ -239,7 +239,7 @@ public final class Restorations {
         Alert.ofNode(context, node, ALERT)
                 .open(
                         Severity.CRITICAL,
-                        "%s must be restarted for the in-place restore (%s): on that host, stop PostgreSQL, run pgbaton node prepare --node %1$s --data FOLDER, and start PostgreSQL"
+                        "%s must be restarted for the in-place restore (%s): on that host, stop PostgreSQL, run pgbaton node prepare --node %1$s --data DIRECTORY, and start PostgreSQL"
                                 .formatted(node, why));
     }
 }

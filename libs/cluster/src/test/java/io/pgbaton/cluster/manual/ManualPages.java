@@ -82,7 +82,7 @@ public final class ManualPages {
                 block.text()
                         .replace("\\\n", " ")
                         .lines()
-                        .forEach(line -> addCommands(commands, block, line));
+                        .forEach(line -> commands.addAll(commandsIn(block.where(), line)));
             }
         }
         for (Path page : pages()) {
@@ -96,12 +96,19 @@ public final class ManualPages {
         return commands;
     }
 
-    private static void addCommands(List<Command> commands, Block block, String line) {
-        String typed = line.strip().replaceAll("(^| +)#.*", "").replaceAll("\\$\\([^)]*\\)", "x");
+    /** Returns the pgbaton commands in one line of a shell script. */
+    public static List<Command> commandsIn(String where, String line) {
+        List<Command> commands = new ArrayList<>();
+        String typed =
+                line.strip()
+                        .replaceAll("(^| +)#.*", "")
+                        .replaceAll("\\$\\([^)]*\\)", "x")
+                        .replaceAll("^source <\\((.*)\\)$", "$1");
         Matcher command = COMMAND.matcher(typed);
         while (command.find()) {
-            commands.add(command(block.where(), command.group(1), true));
+            commands.add(command(where, command.group(1), true));
         }
+        return commands;
     }
 
     private static Command command(String where, String line, boolean whole) {
