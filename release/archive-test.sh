@@ -1,11 +1,25 @@
 #!/usr/bin/env bash
 # archive-test.sh PACKAGES: tests the command's archive (docs/check.md) against a real server, as an unprivileged user without Java.
-# Runs in the toolbox, in its own network namespace.
+# Also checks that each package format has the man pages and the shell completion. Runs in the toolbox, in its own network namespace.
 set -euo pipefail
 bin=/usr/lib/postgresql/17/bin
 work=$(mktemp -d)
 as() { setpriv --reuid="$1" --regid="$(id -g "$1")" --clear-groups -- env -i PATH=/usr/bin:/bin "${@:2}"; }
 trap 'as postgres $bin/pg_ctl stop -s -m immediate -D "$work/data" || :; rm -rf "$work"' EXIT
+
+# require_help_files PREFIX ZSH_DIRECTORY: fails unless the file list on standard input has the man pages and the completion scripts.
+require_help_files() {
+    local listed file
+    listed=$(cat)
+    for file in man/man1/pgbaton{,-options,-site-take}.1.gz bash-completion/completions/pgbaton "zsh/$2/_pgbaton"; do
+        grep -qxF -- "$1/$file" <<<"$listed" || { echo "missing from a package: $1/$file" >&2; exit 1; }
+    done
+}
+
+dpkg-deb --fsys-tarfile "$1"/pgbaton_*.deb | tar -t | require_help_files ./usr/share vendor-completions
+rpm --dbpath "$work/rpm" --query --list --package "$1"/pgbaton-[0-9]*.rpm | require_help_files /usr/share site-functions
+tar -tzf "$1"/pgbaton-[0-9]*.tar.gz | require_help_files ./usr/share site-functions
+tar -tzf "$1"/pgbaton-command-*.tar.gz | require_help_files pgbaton-command/share site-functions
 
 ip link set lo up
 chmod 755 "$work"

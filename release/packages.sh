@@ -54,6 +54,21 @@ command_tree() {
     cp LICENSE "$to/share/doc/pgbaton/copyright"
 }
 
+# Runs a main class of the command on the packaged runtime.
+run_packaged() {
+    local home=$work/pgbaton/usr/lib/pgbaton
+    "$home/runtime/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$home/cli/*:$home/cli/lib/*" "io.pgbaton.cli.$1" "${@:2}"
+}
+
+man_pages_and_completion() {
+    local to=$work/pgbaton/usr/share
+    mkdir -p "$to/man/man1" "$to/bash-completion/completions" "$to/zsh/site-functions"
+    run_packaged ManPageWriter "$to/man/man1" "$version" "$(date --utc --date="@$SOURCE_DATE_EPOCH" +%F)"
+    gzip -9 --no-name "$to/man/man1/"*.1
+    run_packaged Main completion bash >"$to/bash-completion/completions/pgbaton"
+    run_packaged Main completion zsh >"$to/zsh/site-functions/_pgbaton"
+}
+
 services_tree() {
     local to=$work/pgbaton-services/usr/lib/pgbaton/services
     mkdir -p "$to"
@@ -141,7 +156,8 @@ SPEC
 # Packs the command alone, for use without installation. Leaves out the AOT cache, which is not worth its size here.
 command_archive() {
     local to=$work/pgbaton-command from=$work/pgbaton/usr
-    mkdir "$to"
+    mkdir -p "$to/share"
+    cp -al "$from/share/"{man,bash-completion,zsh} "$to/share/"
     cp -al "$from/bin/pgbaton" "$from/lib/pgbaton/"{cli,runtime} "$from/share/doc/pgbaton/"* "$from/share/pgbaton/"*.sql "$to/"
     archive "pgbaton-command-$version-$architecture" pgbaton-command
 }
@@ -156,6 +172,7 @@ mkdir -p "$work"
 umask 022
 say "bundling the Java runtime $("$runtime/bin/java" --version | head -n 1)"
 command_tree
+man_pages_and_completion
 services_tree
 kafka_tree
 say "checking which glibc version the files need"
@@ -169,7 +186,10 @@ unshare --net --mount --propagation unchanged bash release/record-aot.sh "$work/
 about_services="$about: the services for monitoring, failover and pool routing"
 about_kafka="A Kafka broker for pgbaton's events, for installations without one"
 about_command="$about: the pgbaton command, and everything that a database host needs"
+# Debian's zsh reads the completion functions of packages from vendor-completions; other systems use site-functions.
+mv "$work/pgbaton/usr/share/zsh/"{site-functions,vendor-completions}
 deb pgbaton "libc6 (>= $glibc), zlib1g, libstdc++6" "$about_command"
+mv "$work/pgbaton/usr/share/zsh/"{vendor-completions,site-functions}
 deb pgbaton-services "pgbaton (= $version), adduser | systemd${glibc_services:+, libc6 (>= $glibc_services)}" "$about_services"
 deb pgbaton-kafka "pgbaton-services${glibc_kafka:+, libc6 (>= $glibc_kafka)}" "$about_kafka"
 rpm pgbaton "glibc >= $glibc, zlib, libstdc++" "$about_command"
