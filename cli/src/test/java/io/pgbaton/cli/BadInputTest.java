@@ -84,7 +84,7 @@ class BadInputTest {
                 "receivers remove | Missing required parameter: 'NAME'",
                 "node prepare --node pg1 | Missing required option: '--data=DIRECTORY'"
             })
-    void shouldBeWrongUsage(String line, String told) {
+    void shouldReportAUsageError(String line, String told) {
         // When
         int exit = console.run(words(line));
 
@@ -111,7 +111,7 @@ class BadInputTest {
         "history 7, 'cluster orders has no epoch 7; to list the epochs, run: pgbaton history'",
         "apply -f /, / cannot be read (it is a directory)"
     })
-    void shouldBeTrouble(String line, String told) {
+    void shouldFailWithAOneLineError(String line, String told) {
         // When
         int exit = console.run(words(line));
 
@@ -128,7 +128,7 @@ class BadInputTest {
         "status postgresql://ann:hush@db1",
         "check host=db1 password=hush hush"
     })
-    void shouldNotRepeatAPassword(String line) {
+    void shouldNotEchoAPassword(String line) {
         // When
         int exit = console.run(words(line));
 
@@ -138,7 +138,7 @@ class BadInputTest {
     }
 
     @Test
-    void shouldTakeAReasonLessTheBlanksAroundIt() {
+    void shouldTrimWhitespaceAroundAReason() {
         // When
         console.run("hold", "--reason", " disk swap ", "--author", "ann");
 
@@ -160,7 +160,7 @@ class BadInputTest {
 
     /** Kafka refuses times before 1970. */
     @Test
-    void shouldBeginWithTheFirstEventWhereMoreIsAskedForThanThereCanBe() {
+    void shouldStartAtTheFirstEventIfTheRequestedTimeIsTooEarly() {
         // When
         int exit = console.run("events", "--since", "100000d");
 
@@ -169,7 +169,7 @@ class BadInputTest {
     }
 
     @Test
-    void shouldLetTheDeciderJudgeANameWhereNoFileIsStored() {
+    void shouldLeaveNodeNameValidationToTheDeciderIfNoClusterFileIsStored() {
         // Given
         console.store.put(Key.topology("users"), Samples.topology());
 

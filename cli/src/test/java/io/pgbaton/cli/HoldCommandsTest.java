@@ -62,7 +62,7 @@ class HoldCommandsTest {
     }
 
     @Test
-    void shouldSayThatNothingWasHeld() {
+    void shouldReportThatThereWasNoHold() {
         // When
         int exit = console.run("release");
 
@@ -72,7 +72,7 @@ class HoldCommandsTest {
     }
 
     @Test
-    void shouldEndWithTwoForWrongUsage() {
+    void shouldExitWithStatusTwoOnAUsageError() {
         // When
         int missing = console.run("hold");
         int wrong = console.run("hold", "--reason", "x", "--for", "soon");
@@ -90,7 +90,7 @@ class HoldCommandsTest {
     }
 
     @Test
-    void shouldSayInOneLineThatEtcdDoesNotAnswer() {
+    void shouldReportInOneLineThatEtcdDoesNotRespond() {
         // Given
         console.store.away(true);
 

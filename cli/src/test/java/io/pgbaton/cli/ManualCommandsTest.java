@@ -39,7 +39,7 @@ class ManualCommandsTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    void shouldNameCommandsAndOptionsThatThereAre(ManualPages.Command command) {
+    void shouldNameOnlyExistingCommandsAndOptions(ManualPages.Command command) {
         // Given
         String[] words = command.words().toArray(String[]::new);
         CommandLine line = Main.commandLine(new CommandConsole(), NOWHERE, NOWHERE, words);

@@ -40,7 +40,7 @@ class PipelineCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {GITHUB, GITLAB})
-    void shouldCallScriptsAndEnvironmentsThatThereAre(String pipeline) throws IOException {
+    void shouldCallOnlyExistingScriptsAndEnvironments(String pipeline) throws IOException {
         // When
         List<MatchResult> calls = SCRIPT.matcher(text(pipeline)).results().toList();
 
@@ -55,7 +55,7 @@ class PipelineCommandsTest {
     }
 
     @Test
-    void shouldCallCommandsAndOptionsThatThereAre() throws IOException {
+    void shouldCallOnlyExistingCommandsAndOptions() throws IOException {
         // Given
         List<MatchResult> calls = new ArrayList<>();
         try (Stream<Path> files = Files.list(ROOT.resolve("pipelines"))) {
@@ -135,7 +135,7 @@ class PipelineCommandsTest {
 
     /** Only GitHub Enterprise has required reviewers for private repositories. */
     @Test
-    void shouldTakeAManualRunOfMainForAnApprovalOnGitHub() throws IOException {
+    void shouldTreatAManualRunOfMainAsApprovalOnGitHub() throws IOException {
         // When
         Map<?, ?> production = job(GITHUB, "production");
 
@@ -156,7 +156,7 @@ class PipelineCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {GITHUB, GITHUB_RELEASE})
-    void shouldLetGitHubWriteNoTextIntoAShell(String pipeline) throws IOException {
+    void shouldNotLetGitHubInterpolateTextIntoAShell(String pipeline) throws IOException {
         // When
         List<String> commands =
                 jobs(pipeline).values().stream()

@@ -37,7 +37,7 @@ class ProgressTest {
     }
 
     @Test
-    void shouldOnlyWriteLinesElsewhere() {
+    void shouldOnlyPrintLinesOutsideATerminal() {
         // When
         copy();
 

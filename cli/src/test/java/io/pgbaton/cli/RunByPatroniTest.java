@@ -27,7 +27,7 @@ class RunByPatroniTest {
     }
 
     @Test
-    void shouldNameWhatRestartsItsNodes() {
+    void shouldNameTheToolThatRestartsPatroniNodes() {
         // When
         int exit = console.run("restart");
 
@@ -37,7 +37,7 @@ class RunByPatroniTest {
     }
 
     @Test
-    void shouldNameWhatFailsItOver() {
+    void shouldPointToPatronictlForAFailover() {
         // When
         int exit = console.run("failover", "--force", "--reason", "a test");
 

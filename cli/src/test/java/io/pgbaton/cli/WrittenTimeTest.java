@@ -47,12 +47,12 @@ class WrittenTimeTest {
                 "2026-12-22T07:49:52,094199+00:00",
                 "Tue Dec 22 07:49:52.094199 2026 UTC"
             })
-    void shouldKeepWhatIsShorterThanASecond(String text) {
+    void shouldKeepFractionalSeconds(String text) {
         assertThat(WrittenTime.read(text)).isEqualTo(TIME.plusNanos(94_199_000));
     }
 
     @Test
-    void shouldReadTheAfternoon() {
+    void shouldParseAfternoonTimes() {
         assertThat(WrittenTime.read("Tue Dec 22 12:10:00 PM UTC 2026"))
                 .isEqualTo("2026-12-22T12:10:00Z");
         assertThat(WrittenTime.read("Tue Dec 22 12:10:00 AM UTC 2026"))
@@ -73,7 +73,7 @@ class WrittenTimeTest {
                 "2026-12-22 | is not a time such as",
                 "tonight | is not a time such as"
             })
-    void shouldNotGuess(String text, String advice) {
+    void shouldRejectATimeInsteadOfGuessing(String text, String advice) {
         assertThatThrownBy(() -> WrittenTime.read(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(advice);

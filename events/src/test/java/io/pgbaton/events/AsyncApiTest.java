@@ -25,7 +25,7 @@ class AsyncApiTest {
     }
 
     @Test
-    void shouldReferToNothingThatIsNotThere() throws IOException {
+    void shouldHaveNoDanglingReferences() throws IOException {
         // Given
         JsonNode document = AsyncApi.YAML.readTree(FILE.toFile());
 

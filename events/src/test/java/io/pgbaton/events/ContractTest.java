@@ -90,7 +90,7 @@ class ContractTest {
     }
 
     @Test
-    void shouldPassOverTypesThatItDoesNotKnow() {
+    void shouldIgnoreUnknownTypes() {
         // Given
         Map<String, String> headers = headers();
         headers.put("ce_type", "io.pgbaton.moon.risen");
@@ -103,7 +103,7 @@ class ContractTest {
     }
 
     @Test
-    void shouldPassOverFieldsThatItDoesNotKnow() {
+    void shouldIgnoreUnknownFields() {
         // Given
         byte[] newer =
                 """
@@ -121,7 +121,7 @@ class ContractTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ce_type", "ce_id", "ce_source", "ce_time"})
-    void shouldSayWhichHeaderIsMissing(String name) {
+    void shouldReportWhichHeaderIsMissing(String name) {
         // Given
         Map<String, String> headers = headers();
         byte[] golden = GeneratedFiles.read(GeneratedFiles.golden(EventType.NODE_REJOINED));

@@ -78,7 +78,7 @@ class FleetWatchTest {
     }
 
     @Test
-    void shouldProbeTheStandbysAgainWithTheRefusalThatMayConvict() {
+    void shouldProbeTheStandbysAgainWithThePotentiallyDecidingRefusal() {
         // Given
         fleet = fleet(HARDLY_EVER);
         nodes.standbys.addAll(List.of("pg2", "pg3"));
@@ -115,7 +115,7 @@ class FleetWatchTest {
      * remain.
      */
     @Test
-    void shouldSayNothingOfANodeThatItHasNoPasswordForAndTellWhy() {
+    void shouldOmitANodeThatItHasNoPasswordForAndReportWhy() {
         // Given
         fleet.follow(plan(List.of("pg1", "pg2")));
         await().untilAsserted(() -> assertThat(seen("pg1")).isNotEmpty());

@@ -33,7 +33,7 @@ class MonitorServiceTest {
     FakeExternalServices external;
 
     @Test
-    void shouldAnswerTheNewestObservations() {
+    void shouldReturnTheLatestObservations() {
         Instant before = Instant.now();
         await().untilAsserted(
                         () -> {
@@ -58,7 +58,7 @@ class MonitorServiceTest {
     }
 
     @Test
-    void shouldBeReadyOnceTheStoreWasListed() {
+    void shouldBeReadyOnceTheClustersWereReadFromEtcd() {
         await().untilAsserted(() -> assertThat(get("q/health/ready")).contains("\"UP\""));
         assertThat(get("q/health/live")).contains("\"UP\"");
     }

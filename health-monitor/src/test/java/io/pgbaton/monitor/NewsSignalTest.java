@@ -14,7 +14,7 @@ class NewsSignalTest {
     private final NewsSignal newsSignal = new NewsSignal();
 
     @Test
-    void shouldAnswerWhoWaitsAsSoonAsThereIsNews() {
+    void shouldWakeWaitingReadersAsSoonAsThereIsAChange() {
         // Given
         CompletableFuture<Void> waiting = newsSignal.otherThan(newsSignal.count(), LONG);
         assertThat(waiting).isNotDone();
@@ -29,7 +29,7 @@ class NewsSignalTest {
 
     /** Otherwise a change between two requests would be reported only with the next change. */
     @Test
-    void shouldAnswerAtOnceWhoMissedNews() {
+    void shouldRespondImmediatelyToAReaderThatMissedAChange() {
         // Given
         long known = newsSignal.count();
         newsSignal.signal();
@@ -40,12 +40,12 @@ class NewsSignalTest {
 
     /** A reader's counter can be higher than the monitor's only if the monitor has restarted. */
     @Test
-    void shouldAnswerAtOnceWhoKnowsOfMore() {
+    void shouldRespondImmediatelyToAReaderWithAHigherCounter() {
         assertThat(newsSignal.otherThan(7, LONG)).isDone();
     }
 
     @Test
-    void shouldAnswerAfterTheBoundInAnyCase() {
+    void shouldRespondAfterTheTimeoutEvenWithoutAChange() {
         // When
         CompletableFuture<Void> waiting =
                 newsSignal.otherThan(newsSignal.count(), Duration.ofMillis(1));

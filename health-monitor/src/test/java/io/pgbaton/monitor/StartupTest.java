@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StartupTest {
 
     @Test
-    void shouldSayHowToNameTheVantageWhenItIsMissing() {
+    void shouldExplainHowToNameTheVantageWhenItIsMissing() {
         // Given
         MonitorConfig config = config(Map.of());
         // When, Then
@@ -22,7 +22,7 @@ class StartupTest {
     }
 
     @Test
-    void shouldRefuseANameThatIsNone() {
+    void shouldRefuseAnInvalidName() {
         // Given
         MonitorConfig config = config(Map.of("pgbaton.vantage", "a/b"));
         // When, Then
@@ -62,7 +62,7 @@ class StartupTest {
     }
 
     @Test
-    void shouldAdvertiseTheHttpAddressUnlessToldOtherwise() {
+    void shouldAdvertiseTheHttpAddressUnlessConfiguredOtherwise() {
         // Given
         MonitorConfig silent = config(Map.of("pgbaton.vantage", "a"));
         MonitorConfig told =

@@ -8,7 +8,7 @@ class LabBuilderTest {
 
     /** Two servers with the same name would compete for the same port and log file. */
     @Test
-    void shouldTakeTheLastWordOnHowManyThereAre() {
+    void shouldUseTheServiceCountsThatWereSetLast() {
         // Given
         LabBuilder builder = Lab.builder().everything();
 

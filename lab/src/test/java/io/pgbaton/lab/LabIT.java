@@ -70,7 +70,7 @@ class LabIT {
      * workers at any time, and those keep the default priority.
      */
     @Test
-    void shouldLetTheKernelEndSyncsBeforeServersCompute() throws IOException {
+    void shouldGiveRealTimePriorityToAKernelWorkerThatCompletesSyncs() throws IOException {
         // Given
         List<Path> workers;
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
@@ -127,7 +127,7 @@ class LabIT {
     }
 
     @Test
-    void shouldHangWhileFrozenAndGoOnWhenThawed() {
+    void shouldHangWhileFrozenAndResumeWhenThawed() {
         // When
         lab.freeze("pg2");
 
@@ -153,7 +153,7 @@ class LabIT {
     }
 
     @Test
-    void shouldVanishFromTheNetworkUntilHealed() {
+    void shouldBeUnreachableUntilThePartitionIsHealed() {
         // When
         lab.cut("pg3");
 
@@ -180,7 +180,7 @@ class LabIT {
     }
 
     @Test
-    void shouldPutAStandbyFarFromItsPrimaryAndNearAgain() {
+    void shouldAddAndRemoveLatencyBetweenAStandbyAndItsPrimary() {
         try (Distance distance = lab.distance()) {
             // Given
             distance.open(Duration.ofMillis(200));
@@ -226,7 +226,7 @@ class LabIT {
     }
 
     @Test
-    void shouldStopInGoodOrder() throws Exception {
+    void shouldShutDownCleanly() throws Exception {
         // When
         lab.stop("pg2");
 
@@ -237,7 +237,7 @@ class LabIT {
     }
 
     @Test
-    void shouldTrustNobodyWithoutThePassword() {
+    void shouldRejectLoginsWithoutThePassword() {
         // When
         String url = "jdbc:postgresql://" + lab.node("pg1").address() + ":5432/orders";
 
@@ -248,7 +248,7 @@ class LabIT {
     }
 
     @Test
-    void shouldNameItsHostsWhenAskedForAnother() {
+    void shouldListItsHostsWhenGivenAnUnknownHost() {
         assertThatThrownBy(() -> lab.kill("pg9"))
                 .isInstanceOfSatisfying(
                         LabFailure.class,

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LabPlanTest {
 
     @Test
-    void shouldNameNodesAndMembersFromOne() {
+    void shouldNumberNodesAndMembersStartingAtOne() {
         // Given
         LabPlan plan =
                 new LabPlan(2, 3, false, false, false, Set.of(), List.of(), 0, false, Map.of());
@@ -47,7 +47,7 @@ class LabPlanTest {
     }
 
     @Test
-    void shouldRefuseAPoolBeforeAPoolThatIsNotThere() {
+    void shouldRejectPgBouncerViaPgpoolWithoutPgpool() {
         assertThatIllegalArgumentException()
                 .isThrownBy(
                         () ->

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class LabStartIT {
 
     @Test
-    void shouldTellOfAnOccupiedPortAndLeaveNothingRunning() throws Exception {
+    void shouldReportAnOccupiedPortAndLeaveNothingRunning() throws Exception {
         try (ServerSocket occupied =
                 new ServerSocket(5432, 1, InetAddress.getByName("127.0.0.12"))) {
             // Given
@@ -40,7 +40,7 @@ class LabStartIT {
     }
 
     @Test
-    void shouldTellTheLastWordsOfAServerThatDoesNotStartAndLeaveNothingRunning() {
+    void shouldReportTheLastOutputOfAServerThatFailsToStartAndLeaveNothingRunning() {
         // Given
         var starting =
                 Lab.builder()

@@ -19,7 +19,7 @@ class RepairIT {
     @RegisterExtension static final SharedLab ADOPTED = new SharedLab();
 
     @Test
-    void shouldMakeTheLabWholeAgain() {
+    void shouldRepairLeftoverFaults() {
         // Given
         Lab lab = ADOPTED.lab();
         String primary = ADOPTED.topology().primary();

@@ -18,12 +18,12 @@ class RunPlanTest {
     private static final Instant NOON = Instant.parse("2026-12-20T12:00:00Z");
 
     @Test
-    void shouldCountANewScheduleFromNowOn() {
+    void shouldStartANewScheduleFromNow() {
         assertThat(plan(null, null).next(NOON)).isEqualTo(new Step.Note(NOON));
     }
 
     @Test
-    void shouldRestUntilATimeIsDue() {
+    void shouldWaitUntilARunIsDue() {
         // Given
         RunPlan plan = plan(NOON, null);
 
@@ -34,7 +34,7 @@ class RunPlanTest {
     }
 
     @Test
-    void shouldMakeUpOnceForAllThatWasMissed() {
+    void shouldCatchUpOnceForAllMissedRuns() {
         // Given
         Instant back = NOON.plusSeconds(5 * 3600 + 600);
 
@@ -47,7 +47,7 @@ class RunPlanTest {
     }
 
     @Test
-    void shouldServeWhatIsAskedForWithoutASchedule() {
+    void shouldRunARequestWithoutASchedule() {
         // Given
         BackupRun asked = BackupRun.ask("1", "ada", NOON);
 
@@ -61,7 +61,7 @@ class RunPlanTest {
     }
 
     @Test
-    void shouldNotServeWhoHasGoneByNow() {
+    void shouldDropAnExpiredRequest() {
         // Given
         BackupRun asked = BackupRun.ask("1", "ada", NOON);
 
@@ -73,7 +73,7 @@ class RunPlanTest {
     }
 
     @Test
-    void shouldBeginAgainWhatAPredecessorLeft() {
+    void shouldRestartARunThatAPredecessorLeftUnfinished() {
         // Given
         BackupRun left = BackupRun.ask("1", BackupRun.SCHEDULE, NOON).begun(NOON);
 
@@ -85,7 +85,7 @@ class RunPlanTest {
     }
 
     @Test
-    void shouldPauseBetweenTriesAndGiveUpAfterTheThird() {
+    void shouldPauseBetweenAttemptsAndFailAfterTheThird() {
         // Given
         BackupRun once = BackupRun.ask("1", BackupRun.SCHEDULE, NOON).begun(NOON).again(NOON, "no");
         BackupRun thrice = once.begun(NOON).begun(NOON);
@@ -98,7 +98,7 @@ class RunPlanTest {
 
     /** Waiting for the clock to reach the stored future time could mean years without a backup. */
     @Test
-    void shouldNotWaitForWhatAClockHadServedThatWasAhead() {
+    void shouldNotWaitForAFutureTimeStoredByAClockThatWasAhead() {
         // Given
         Instant ahead = NOON.plus(Duration.ofDays(1000));
         BackupRun failed =
@@ -152,7 +152,7 @@ class RunPlanTest {
     }
 
     @Test
-    void shouldTakeAFullBackupAtOnceWhereTheClusterHasNoneAnyMore() {
+    void shouldTakeAFullBackupImmediatelyIfTheClusterNoLongerHasOne() {
         // Given
         BackupRun running = BackupRun.ask("1", BackupRun.SCHEDULE, NOON).begun(NOON);
 

@@ -21,7 +21,7 @@ class ArchiveWatchTest {
             new ArchiveWatch(cluster.context, Optional::empty, () -> nanos, backup -> repository);
 
     @Test
-    void shouldCallAPersonWhereThePrimaryDoesNotArchiveAtAll() {
+    void shouldAlertIfThePrimaryDoesNotArchiveAtAll() {
         // Given
         cluster.has(ArchivingPrimary.off(false));
 
@@ -33,7 +33,7 @@ class ArchiveWatchTest {
     }
 
     @Test
-    void shouldCallAPersonWhereAFileIsRefused() {
+    void shouldAlertIfAWalFileCannotBeArchived() {
         // Given
         cluster.has(ArchivingPrimary.refusing("000000020000000000000003"));
 
@@ -47,7 +47,7 @@ class ArchiveWatchTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWithTheRepository() {
+    void shouldReportWhatIsWrongWithTheRepository() {
         // Given
         cluster.has(ArchivingPrimary.refusing("000000020000000000000003"));
         repository.refuse("s3.example refuses the key");
@@ -66,7 +66,7 @@ class ArchiveWatchTest {
      * raised before it.
      */
     @Test
-    void shouldBearWhatIsShort() {
+    void shouldTolerateABriefFailure() {
         // Given
         cluster.has(ArchivingPrimary.off(true));
         lookFor(Duration.ofSeconds(90));
@@ -83,7 +83,7 @@ class ArchiveWatchTest {
     }
 
     @Test
-    void shouldEndTheAlertOnceThePrimaryArchives() {
+    void shouldResolveTheAlertOnceThePrimaryArchives() {
         // Given
         cluster.has(ArchivingPrimary.with(""));
         lookFor(Duration.ofMinutes(3));

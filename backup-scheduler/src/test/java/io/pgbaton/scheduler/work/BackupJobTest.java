@@ -17,7 +17,7 @@ class BackupJobTest {
 
     /** WAL-G would copy such a primary, but the backup could not be restored. */
     @Test
-    void shouldCopyNothingOfAPrimaryThatDoesNotArchive() {
+    void shouldNotBackUpAPrimaryThatDoesNotArchive() {
         // Given
         cluster.has(ArchivingPrimary.off(false));
         BackupJob job = new BackupJob(cluster.context);

@@ -18,7 +18,7 @@ class NewPlaceTest {
             new NewPlace(any -> repository, InstantSource.fixed(ArchivingCluster.NOON));
 
     @Test
-    void shouldBeBareUntilABackupIsBegun() {
+    void shouldReportANewLocationAsEmptyUntilABackupStarts() {
         // Given
         assertThat(places.bare(backup, order(true))).isTrue();
         assertThat(places.bare(backup, order(true))).isTrue();
@@ -31,7 +31,7 @@ class NewPlaceTest {
     }
 
     @Test
-    void shouldLeaveAloneWhatHasABackup() {
+    void shouldIgnoreALocationThatHasABackup() {
         // Given
         repository.add("b0", true, null);
 
@@ -41,13 +41,13 @@ class NewPlaceTest {
 
     /** Without a major upgrade, a cluster's first backup is taken at its scheduled time. */
     @Test
-    void shouldLeaveAloneWhatWasNotMoved() {
+    void shouldIgnoreAClusterThatWasNotMoved() {
         assertThat(places.bare(backup, null)).isFalse();
         assertThat(places.bare(backup, order(false))).isFalse();
     }
 
     @Test
-    void shouldNotTakeForBareWhatCannotBeRead() {
+    void shouldNotTreatAnUnreadableLocationAsEmpty() {
         // Given
         repository.refuse("the share is gone");
 

@@ -36,7 +36,7 @@ class RepositoryBackupTest {
     }
 
     @Test
-    void shouldTakeAFullBackupWhereTheNewestIsDamaged() {
+    void shouldTakeAFullBackupIfTheNewestIsDamaged() {
         // Given
         repository.add("full", true, null);
         repository.add("damaged", false, "full");
@@ -53,7 +53,7 @@ class RepositoryBackupTest {
     }
 
     @Test
-    void shouldSayWhyItIsOfThePrimary() {
+    void shouldExplainWhyTheBackupWasTakenFromThePrimary() {
         // Given
         repository.loseStandbys();
 

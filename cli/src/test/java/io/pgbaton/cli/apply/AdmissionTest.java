@@ -54,7 +54,7 @@ class AdmissionTest {
         "127.0.0.21:6432, orders, /etc/b.ini, database orders is already routed by cluster orders (pool rw)",
         "127.0.0.22:6432, users, /etc/pgbouncer/pgbaton.ini, fragment file /etc/pgbouncer/pgbaton.ini is already used by cluster orders (pool rw)"
     })
-    void shouldRefuseWhatAnotherClusterLeads(
+    void shouldRefuseAPoolThatAnotherClusterManages(
             String admin, String database, String fragment, String reason) throws IOException {
         // When
         int exit = apply(other(admin, database, fragment));
@@ -69,7 +69,7 @@ class AdmissionTest {
      * names.
      */
     @Test
-    void shouldRefuseAPgpoolThatAnotherClusterLeads() throws IOException {
+    void shouldRefuseAPgpoolThatAnotherClusterManages() throws IOException {
         // Given
         String pgpool =
                 other("127.0.0.22:9898", "users", "/etc/b.ini")
@@ -91,7 +91,7 @@ class AdmissionTest {
     }
 
     @Test
-    void shouldTakeAnotherDatabaseOfAPoolThatTwoClustersShare() throws IOException {
+    void shouldAcceptAnotherDatabaseOfAPoolThatTwoClustersShare() throws IOException {
         // When
         int exit = apply(other("127.0.0.21:6432", "users", "/etc/pgbouncer/users.ini"));
 
@@ -101,7 +101,7 @@ class AdmissionTest {
     }
 
     @Test
-    void shouldRefuseAddressesThatAreExchanged() throws IOException {
+    void shouldRefuseSwappedAddresses() throws IOException {
         // Given
         String exchanged =
                 Samples.YAML
@@ -126,7 +126,7 @@ class AdmissionTest {
     }
 
     @Test
-    void shouldTellOfVantagesThatCannotBeAMajority() throws IOException {
+    void shouldWarnIfTheRunningVantagesAreNotAMajority() throws IOException {
         // Given
         console.store.put(
                 Key.monitor("a", "m1"), new Member("m1", "127.0.0.51:8081", CommandConsole.NOW));
@@ -143,7 +143,7 @@ class AdmissionTest {
     }
 
     @Test
-    void shouldSayNothingOfAVantageTooFew() throws IOException {
+    void shouldNotWarnIfOnlyOneOfThreeVantagesIsMissing() throws IOException {
         // Given
         console.store
                 .put(

@@ -52,7 +52,7 @@ class ApplyCommandTest {
     }
 
     @Test
-    void shouldTellWhyTheAdoptionIsRefusedAndOverlookAnOlderRefusal() throws IOException {
+    void shouldReportWhyTheAdoptionIsRefusedAndIgnoreAnOlderRefusal() throws IOException {
         // Given
         console.store.put(Key.refusal("orders"), refusal("long ago"));
         console.whileWaiting =
@@ -73,7 +73,7 @@ class ApplyCommandTest {
     }
 
     @Test
-    void shouldGiveUpWaitingAndSayWhoIsMissing() throws IOException {
+    void shouldTimeOutAndReportWhichServiceIsMissing() throws IOException {
         // When
         int exit = console.run("apply", "-f", file(Samples.YAML), "--wait", "2s");
 
@@ -86,7 +86,7 @@ class ApplyCommandTest {
     }
 
     @Test
-    void shouldRefuseAWrongFileWithAllProblemsAndLeaveTheStoredSpec() throws IOException {
+    void shouldRefuseAnInvalidFileWithAllProblemsAndKeepTheStoredSpec() throws IOException {
         // Given
         StoredSpec before = new StoredSpec(Samples.YAML, "ann", CommandConsole.NOW);
         console.store.put(Key.spec("orders"), before);
@@ -153,7 +153,7 @@ class ApplyCommandTest {
 
     /** The file of a Patroni cluster lists no nodes. */
     @Test
-    void shouldTakeAnotherFileOfAClusterThatPatroniRuns() throws IOException {
+    void shouldAcceptAnotherFileForAPatroniCluster() throws IOException {
         // Given
         String yaml =
                 """
@@ -242,7 +242,7 @@ class ApplyCommandTest {
      * node from it.
      */
     @Test
-    void shouldRemoveAVoterWhereEnoughOthersAreLeft() throws IOException {
+    void shouldRemoveAVoterIfEnoughOthersAreLeft() throws IOException {
         // Given
         known();
         console.store.put(
@@ -264,7 +264,7 @@ class ApplyCommandTest {
         "pg1, pg1 is the primary in epoch 1",
         "pg2, pg2 is the candidate of a recovery to epoch 2 that is still in progress"
     })
-    void shouldRefuseToRemoveWhoARecoveryNeeds(String removed, String reason) throws IOException {
+    void shouldRefuseToRemoveANodeThatARecoveryNeeds(String removed, String reason) throws IOException {
         // Given
         known();
         console.store
@@ -285,7 +285,7 @@ class ApplyCommandTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-    void shouldRefuseToRemoveWhoBecomesPrimaryBetweenTwoReads(int reads) throws IOException {
+    void shouldRefuseToRemoveANodeThatBecomesPrimaryBetweenTwoReads(int reads) throws IOException {
         // Given
         known();
         Samples.sealedAfterReads(console.store, reads);
@@ -299,7 +299,7 @@ class ApplyCommandTest {
     }
 
     @Test
-    void shouldRemoveANodeThatNothingRestsOn() throws IOException {
+    void shouldRemoveANodeThatNothingDependsOn() throws IOException {
         // Given
         known();
         console.store.put(Key.recovery("orders"), Samples.journal(RecoveryPhase.DONE));
@@ -347,7 +347,7 @@ class ApplyCommandTest {
     }
 
     @Test
-    void shouldSayWhichPasswordFileADryRunNeeds() throws IOException {
+    void shouldReportWhichPasswordFileADryRunNeeds() throws IOException {
         // Given
         console.adoption =
                 new NodeSurvey(
@@ -371,7 +371,7 @@ class ApplyCommandTest {
     }
 
     @Test
-    void shouldSayWhenTheFileIsMissing() {
+    void shouldReportAMissingFile() {
         // When
         int exit = console.run("apply", "-f", folder.resolve("none.yaml").toString());
 

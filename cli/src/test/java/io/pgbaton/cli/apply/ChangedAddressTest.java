@@ -68,7 +68,7 @@ class ChangedAddressTest {
     }
 
     @Test
-    void shouldWaitForTheCoordinatorWhereThisHostCannotCheck() throws IOException {
+    void shouldWaitForTheCoordinatorIfThisHostCannotCheck() throws IOException {
         // Given
         console.clusterDialer =
                 (address, _, _) -> {

@@ -34,7 +34,7 @@ class OfflineTest {
     }
 
     @Test
-    void shouldReadEachDocumentWithoutEtcdAndSayWhatIsLeft() throws IOException {
+    void shouldReadEachDocumentWithoutEtcdAndReportWhatWasNotChecked() throws IOException {
         // Given
         String file = file(Samples.YAML + RECEIVER);
 
@@ -54,7 +54,7 @@ class OfflineTest {
     }
 
     @Test
-    void shouldTellProgramsWhatIsLeft() throws IOException {
+    void shouldListWhatWasNotCheckedInJson() throws IOException {
         // When
         int exit = console.run("apply", "-f", file(Samples.YAML), "--offline", "--json");
 
@@ -64,7 +64,7 @@ class OfflineTest {
     }
 
     @Test
-    void shouldCallNothingGoodWhereALaterDocumentIsWrong() throws IOException {
+    void shouldReportNothingAsValidIfALaterDocumentIsInvalid() throws IOException {
         // Given
         String file = file(Samples.YAML + RECEIVER.replace("urlFile", "urlFil"));
 

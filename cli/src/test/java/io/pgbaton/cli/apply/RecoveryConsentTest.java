@@ -48,7 +48,7 @@ class RecoveryConsentTest {
     }
 
     @Test
-    void shouldNotTakeAnotherClustersNameForConsent() throws IOException {
+    void shouldNotAcceptAnotherClustersNameAsConsent() throws IOException {
         // Given
         behind();
 
@@ -64,7 +64,7 @@ class RecoveryConsentTest {
     }
 
     @Test
-    void shouldNotRecoverWhereNothingIsLost() throws IOException {
+    void shouldNotRecoverIfNothingIsLost() throws IOException {
         // Given
         console.store.put(Key.topology("orders"), Samples.topology());
 
@@ -82,7 +82,7 @@ class RecoveryConsentTest {
      * to run.
      */
     @Test
-    void shouldTellAtOnceThatConsentIsMissing() throws IOException {
+    void shouldReportImmediatelyThatConsentIsMissing() throws IOException {
         // Given
         console.store.put(Key.refusal("orders"), refusal());
 

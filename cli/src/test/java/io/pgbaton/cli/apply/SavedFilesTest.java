@@ -28,7 +28,7 @@ class SavedFilesTest {
 
     @ParameterizedTest
     @CsvSource({"EFBBBF, UTF-8", "FFFE, UTF-16LE", "FEFF, UTF-16BE"})
-    void shouldReadWhatAMarkSaysItIsWrittenIn(String mark, String charset) throws IOException {
+    void shouldUseTheEncodingOfTheByteOrderMark(String mark, String charset) throws IOException {
         // Given
         Path file = save(mark, Samples.YAML, Charset.forName(charset));
 
@@ -42,7 +42,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void shouldReadLinesThatEndAsOnWindows() throws IOException {
+    void shouldReadWindowsLineEndings() throws IOException {
         // Given
         Path file = save("", Samples.YAML.replace("\n", "\r\n"), StandardCharsets.UTF_8);
 
@@ -76,7 +76,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void shouldApplyNoneWhereOneIsWrong() throws IOException {
+    void shouldApplyNoDocumentIfOneIsInvalid() throws IOException {
         // Given
         Path file = save("", Samples.YAML + "---\nkind: Receiver\n", StandardCharsets.UTF_8);
 
@@ -90,7 +90,7 @@ class SavedFilesTest {
 
     @ParameterizedTest
     @CsvSource({"'', UTF-16LE", "'', UTF-16BE", "FEFF00, UTF-16BE", "80, UTF-8"})
-    void shouldSayHowToSaveWhatIsNoText(String mark, String charset) throws IOException {
+    void shouldExplainHowToSaveAFileThatIsNotText(String mark, String charset) throws IOException {
         // Given
         Path file = save(mark, Samples.YAML, Charset.forName(charset));
 

@@ -39,7 +39,7 @@ class CheckCommandTest {
                 "WARNING | --accept=warning,unknown | 0",
                 "CRITICAL | --accept=warning,unknown | 1",
             })
-    void shouldEndWellOnlyWithWhatWasAccepted(
+    void shouldExitWithZeroOnlyForAnAcceptedVerdict(
             CheckReport.Verdict verdict, String option, int status) {
         // Given
         console.checked = request -> seen(verdict, "a text");
@@ -49,7 +49,7 @@ class CheckCommandTest {
     }
 
     @Test
-    void shouldAskForAPasswordThatIsWanted() {
+    void shouldPromptForAPasswordIfOneIsRequired() {
         // Given
         console.typed = Optional.of("typed");
         console.checked =
@@ -148,7 +148,7 @@ class CheckCommandTest {
 
     @ParameterizedTest
     @CsvSource({"-w, 0", "-W, 1"})
-    void shouldPromptAsTheOptionSays(String option, int prompts) {
+    void shouldPromptAccordingToTheOption(String option, int prompts) {
         // Given
         List<Optional<String>> passwords = new ArrayList<>();
         console.typed = Optional.of("typed");
@@ -168,7 +168,7 @@ class CheckCommandTest {
     }
 
     @Test
-    void shouldKeepAFileThatIsThere(@TempDir Path folder) throws IOException {
+    void shouldNotOverwriteAnExistingFile(@TempDir Path folder) throws IOException {
         // Given
         Path file = Files.writeString(folder.resolve("cluster.yaml"), "mine");
         console.checked = request -> seen(CheckReport.Verdict.GOOD, "");
@@ -182,7 +182,7 @@ class CheckCommandTest {
     }
 
     @Test
-    void shouldLetNoNameSteerTheTerminal() {
+    void shouldNotLetANameSendEscapeSequencesToTheTerminal() {
         // Given
         console.checked = request -> seen(CheckReport.Verdict.WARNING, "database \033[2Jshop");
 

@@ -83,7 +83,7 @@ class EventsCommandTest {
     }
 
     @Test
-    void shouldPrintOneCloudEventALine() {
+    void shouldPrintOneCloudEventPerLine() {
         // When
         console.run("events", "--json", "--topic", "pools");
 
@@ -96,7 +96,7 @@ class EventsCommandTest {
     }
 
     @Test
-    void shouldKeepToTheClusterAndTheTimeAskedFor() {
+    void shouldFilterByTheRequestedClusterAndTime() {
         // When
         console.run("events", "--since", "2h", "-c", "orders", "--topic", "recovery");
 

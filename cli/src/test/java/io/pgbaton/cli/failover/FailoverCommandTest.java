@@ -62,7 +62,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void shouldShowWhatMayBeLostAndHaveTheNameTyped() {
+    void shouldShowThePossibleDataLossAndRequireTypingTheName() {
         // Given
         decides(FOUND);
         console.typed = Optional.of("orders");
@@ -95,7 +95,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void shouldOrderNothingWhereAnotherNameIsTyped() {
+    void shouldRequestNothingIfAnotherNameIsTyped() {
         // Given
         decides(FOUND);
         console.typed = Optional.of("users");
@@ -110,7 +110,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void shouldAskForTheNameWhereNobodySitsAtATerminal() {
+    void shouldRequireTheNameIfThereIsNoTerminal() {
         // Given
         decides(FOUND);
 
@@ -131,7 +131,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void shouldPointToTheSwitchoverWhereAllIsWell() {
+    void shouldSuggestASwitchoverIfTheClusterIsHealthy() {
         // Given
         decides(HEALTHY);
 
@@ -145,7 +145,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void shouldOnlyLookOnADryRun() {
+    void shouldOnlyRunChecksOnADryRun() {
         // Given
         decides(FOUND);
 
@@ -159,7 +159,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void shouldTellWhatItWaitsFor() {
+    void shouldReportWhatItWaitsFor() {
         // Given
         decides(FOUND);
         console.store.put(
@@ -181,7 +181,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void shouldTellWhyItWasRefused() {
+    void shouldReportWhyItWasRefused() {
         // Given
         console.whileWaiting =
                 () ->

@@ -79,7 +79,7 @@ class HistoryCommandTest {
     }
 
     @Test
-    void shouldTellWhoCameBackAndWhatItLost() {
+    void shouldShowWhichNodeRejoinedAndWhatItLost() {
         // Given
         Rejoin.Lost lost = new Rejoin.Lost(1, Lsn.parse("0/3000148"), Lsn.parse("0/3000250"), 3);
         console.store

@@ -35,7 +35,7 @@ class AcknowledgeTest {
     }
 
     @Test
-    void shouldLeaveAPersonsHoldAlone() {
+    void shouldLeaveAnOperatorsHoldAlone() {
         // Given
         held(Hold.Kind.OPERATOR);
 
@@ -49,7 +49,7 @@ class AcknowledgeTest {
     }
 
     @Test
-    void shouldEndWhatTheFleetsBudgetHolds() {
+    void shouldReleaseTheFleetBudgetHold() {
         // Given
         held(Hold.Kind.FLEET_BUDGET);
 

@@ -25,7 +25,7 @@ class KeysCommandTest {
     private final CommandConsole after = new CommandConsole();
 
     @Test
-    void shouldPutBackWhatWasSavedAndSayThatItMayBeOld() throws IOException {
+    void shouldRestoreSavedKeysAndWarnThatTheyMayBeOutdated() throws IOException {
         // Given
         String file = saved();
 
@@ -48,7 +48,7 @@ class KeysCommandTest {
     }
 
     @Test
-    void shouldCloseTheFileToOthersAndLeaveOutWhoDecides() throws IOException {
+    void shouldRestrictTheFileToItsOwnerAndOmitTheDeciderKey() throws IOException {
         // When
         Path file = Path.of(saved());
 
@@ -94,7 +94,7 @@ class KeysCommandTest {
 
     /** The decider would otherwise keep acting on state that it read before the restore. */
     @Test
-    void shouldEndTheTermOfWhoeverDecides() throws IOException {
+    void shouldEndTheTermOfTheCurrentDecider() throws IOException {
         // Given
         String file = saved();
         after.store.put(
@@ -109,7 +109,7 @@ class KeysCommandTest {
     }
 
     @Test
-    void shouldNotTakeAFileWithKeysThatAreNeverSaved() throws IOException {
+    void shouldRejectAFileWithKeysThatAreNeverSaved() throws IOException {
         // Given
         Path file = Path.of(saved());
         Files.writeString(
@@ -125,7 +125,7 @@ class KeysCommandTest {
     }
 
     @Test
-    void shouldSayWhenAFileIsNone() throws IOException {
+    void shouldRejectAFileThatKeysSaveDidNotWrite() throws IOException {
         // Given
         Path file = Files.writeString(folder.resolve("other"), "{}");
 

@@ -29,7 +29,7 @@ class BaseBackupTest {
     }
 
     @Test
-    void shouldKnowHowFarItIsWhileItRuns() throws Exception {
+    void shouldReportProgressWhileItRuns() throws Exception {
         // Given: a pg_basebackup that waits until the test has read its progress
         program(
                 """
@@ -48,7 +48,7 @@ class BaseBackupTest {
     }
 
     @Test
-    void shouldFailAsTheProgramDoes() throws IOException {
+    void shouldFailIfTheProgramFails() throws IOException {
         // Given
         program("echo 'pg_basebackup: error: no such host' >&2; exit 1");
 

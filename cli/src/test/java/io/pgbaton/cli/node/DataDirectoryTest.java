@@ -37,7 +37,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void shouldKnowWhatNeverPromisedAnything() throws IOException {
+    void shouldHaveNoPromiseIfAutoConfIsMissing() throws IOException {
         // Given
         Files.delete(data.resolve("postgresql.auto.conf"));
 

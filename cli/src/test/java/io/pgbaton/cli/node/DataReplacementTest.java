@@ -28,7 +28,7 @@ class DataReplacementTest {
 
     /** H5: until the seal, the old data may be the last copy of acknowledged commits. */
     @Test
-    void shouldKeepTheOldDataWhereACopyTakesTheirPlaceBeforeTheSeal() throws IOException {
+    void shouldKeepTheOldDataIfACopyReplacesItBeforeTheSeal() throws IOException {
         // Given
         Path copy = Files.createDirectory(directory.replacement().clearStagingDirectory());
         Files.writeString(copy.resolve("postgresql.auto.conf"), "pgbaton.promised = '5_90'\n");
@@ -47,7 +47,7 @@ class DataReplacementTest {
 
     /** The data from before the first exchange is kept, however many exchanges follow. */
     @Test
-    void shouldKeepTheOldestDataWhereItIsExchangedAgain() throws IOException {
+    void shouldKeepTheOldestDataIfItIsReplacedAgain() throws IOException {
         // Given
         for (String promise : List.of("5_90", "6_91")) {
             Path copy = Files.createDirectory(directory.replacement().clearStagingDirectory());
@@ -69,7 +69,7 @@ class DataReplacementTest {
     /** An in-place restore can be canceled whether or not the restored data is already in place. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shouldHaveTheDataBackThatACopyHasTakenThePlaceOf(boolean finished) throws IOException {
+    void shouldRestoreTheDataThatACopyHasReplaced(boolean finished) throws IOException {
         // Given
         byte[] dump = new byte[3 << 20];
         Files.write(data.resolve("dump"), dump);

@@ -42,7 +42,7 @@ class HalfPromotionTest {
         "in production, 3, 0, false",
         "shut down, 3, 0, false"
     })
-    void shouldTellOneThatHasNotSwitchedItsTimeline(
+    void shouldDetectAPromotionThatHasNotSwitchedItsTimeline(
             String state, int checkpoint, int recovered, boolean half) throws IOException {
         // Given
         Binaries binaries = saying(state, checkpoint, recovered);
@@ -52,7 +52,7 @@ class HalfPromotionTest {
     }
 
     @Test
-    void shouldLetAStandbyAndAnEmptyFolderAlone() throws IOException {
+    void shouldLeaveAStandbyAndAnEmptyDirectoryAlone() throws IOException {
         // Given
         Binaries binaries = saying("in archive recovery", 3, 3);
         Path empty = Files.createDirectory(folder.resolve("empty"));
@@ -67,7 +67,7 @@ class HalfPromotionTest {
 
     /** PostgreSQL would follow the newest timeline for which it finds a history file. */
     @Test
-    void shouldForgetTheTimelineThatNobodyHas() throws IOException {
+    void shouldForgetTheTimelineThatNoNodeHas() throws IOException {
         // Given
         Path own = Files.createFile(data.resolve("pg_wal/00000004.history"));
         Path before = Files.createFile(data.resolve("pg_wal/00000003.history"));

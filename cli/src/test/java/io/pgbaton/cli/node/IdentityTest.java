@@ -30,7 +30,7 @@ class IdentityTest {
     }
 
     @Test
-    void shouldLeaveAnotherDatabaseAlone() throws IOException {
+    void shouldRefuseDataWithAnotherSystemIdentifier() throws IOException {
         program("pg_controldata", "echo 'Database system identifier:  666'");
 
         assertThatThrownBy(this::check)
@@ -40,7 +40,7 @@ class IdentityTest {
     }
 
     @Test
-    void shouldLetACopyPass() throws IOException {
+    void shouldAcceptACopyOfThePrimary() throws IOException {
         program("pg_controldata", "echo 'Database system identifier:  7000'");
 
         assertThatCode(this::check).doesNotThrowAnyException();
@@ -51,7 +51,7 @@ class IdentityTest {
      * the data.
      */
     @Test
-    void shouldNotKeepWhatNobodyCanRead() throws IOException {
+    void shouldAcceptDataWhoseControlFileIsUnreadable() throws IOException {
         program("pg_controldata", "exit 1");
 
         assertThatCode(this::check).doesNotThrowAnyException();

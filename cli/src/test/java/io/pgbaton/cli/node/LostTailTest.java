@@ -45,7 +45,7 @@ class LostTailTest {
     }
 
     @Test
-    void shouldHaveLostNothingWhereTheLogEndsAtTheFork() {
+    void shouldCountNoLossIfTheWalEndsAtTheFork() {
         // When
         Rejoin.Lost lost = LostTail.count(1, FORK, Stream.empty());
 
@@ -56,7 +56,7 @@ class LostTailTest {
 
     /** The error messages are those of pg_waldump 17. */
     @Test
-    void shouldTellTheEndOfALogFromALogThatCannotBeRead() {
+    void shouldDistinguishTheEndOfWalFromUnreadableWal() {
         // Given
         String end =
                 "pg_waldump: error: error in WAL record at 0/15008C8: invalid record length at"
@@ -73,7 +73,7 @@ class LostTailTest {
     }
 
     @Test
-    void shouldFindWhereTheSealedLineLeftATimeline() {
+    void shouldFindWhereTheSealedHistoryForkedFromATimeline() {
         // When
         List<Fork> forks = LostTail.forks(known(null, Samples.epochs()), new Epoch(2));
         Optional<Lsn> left = LostTail.leftAt(1, forks);
@@ -86,7 +86,7 @@ class LostTailTest {
 
     /** An abandoned candidate may have forked from the same timeline at another position. */
     @Test
-    void shouldNotMindAnEpochThatWasNotSealed() {
+    void shouldIgnoreAnEpochThatWasNotSealed() {
         // Given
         EpochRecord sealed = Samples.epochs().getLast();
         EpochRecord abandoned =
@@ -106,7 +106,7 @@ class LostTailTest {
 
     /** H5: a node may have to follow a candidate before its epoch is sealed. */
     @Test
-    void shouldMindTheEpochThatIsFollowedAlthoughItIsNotSealed() {
+    void shouldConsiderTheFollowedEpochAlthoughItIsNotSealed() {
         // Given
         Journal open = Samples.journal(RecoveryPhase.SEALING);
 

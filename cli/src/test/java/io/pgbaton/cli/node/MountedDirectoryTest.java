@@ -33,7 +33,7 @@ class MountedDirectoryTest {
     }
 
     @Test
-    void shouldHaveNothingThatStartsWhileItIsWorkedOn() {
+    void shouldLeaveNothingStartableWhileTheDataIsModified() {
         // When
         mounted().working().moveAside();
 
@@ -49,7 +49,7 @@ class MountedDirectoryTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void shouldGoOnWhereARunStoppedThatPutItBack(int moved) throws IOException {
+    void shouldResumeARunThatWasInterruptedWhileMovingTheDataBack(int moved) throws IOException {
         // Given
         mounted().working().moveAside();
         Path work = mounted().paths().work();

@@ -85,7 +85,7 @@ class PrepareAloneTest {
     }
 
     @Test
-    void shouldSayWhyEtcdDoesNotLetItIn() {
+    void shouldReportWhyEtcdDeniesAccess() {
         // Given
         made(data.resolve("standby.signal"));
         console.store.away(new StoreRefuses("127.0.0.1:2379 asks for a user", null));

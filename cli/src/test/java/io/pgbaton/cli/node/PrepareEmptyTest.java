@@ -98,7 +98,7 @@ class PrepareEmptyTest {
     }
 
     @Test
-    void shouldGoOnWithAnEmptyDirectoryThatAnEarlierVersionLeftRenamed() throws IOException {
+    void shouldContinueWithAnEmptyDirectoryThatAnEarlierVersionLeftRenamed() throws IOException {
         // Given
         Files.createDirectory(folder.resolve("data.pgbaton-work"));
         Files.createDirectory(folder.resolve("data.pgbaton-kept"));

@@ -33,7 +33,7 @@ class PrepareInputTest {
     }
 
     @Test
-    void shouldLeaveAFolderAloneThatIsNoDataDirectory() throws IOException {
+    void shouldLeaveADirectoryAloneThatIsNotADataDirectory() throws IOException {
         // Given
         Path file = Files.writeString(folder.resolve("letters.txt"), "dear");
 
@@ -52,7 +52,7 @@ class PrepareInputTest {
     }
 
     @Test
-    void shouldRefuseAPlaceThatCannotBe() throws IOException {
+    void shouldRefuseAPathThatCannotBeADataDirectory() throws IOException {
         // Given
         Path file = Files.writeString(folder.resolve("data"), "");
 
@@ -79,7 +79,7 @@ class PrepareInputTest {
      * With a mistyped node name, the primary's own data would otherwise be turned into a standby.
      */
     @Test
-    void shouldLeaveTheDataOfANodeAloneThatNobodyDeclared() throws IOException {
+    void shouldLeaveTheDataOfAnUndeclaredNodeAlone() throws IOException {
         // Given
         Files.writeString(folder.resolve("PG_VERSION"), "17\n");
 
@@ -110,7 +110,7 @@ class PrepareInputTest {
 
     /** Starting the primary without data would create an empty cluster under its name. */
     @Test
-    void shouldNotHandOnAnEmptyFolderAsThePrimary() throws IOException {
+    void shouldNotStartThePrimaryOnAnEmptyDirectory() throws IOException {
         // Given
         console.whileWaiting =
                 () -> {
@@ -136,7 +136,7 @@ class PrepareInputTest {
     }
 
     @Test
-    void shouldSayWhereThereIsNothingToCopyYet() {
+    void shouldReportIfThereIsNothingToCopyYet() {
         // When
         int unknown = prepare("pg1", folder, "--cluster=invoices");
 
@@ -153,7 +153,7 @@ class PrepareInputTest {
      * every start.
      */
     @Test
-    void shouldNotTakeAnotherProcessForTheServer() throws IOException {
+    void shouldNotMistakeAnotherProcessForTheServer() throws IOException {
         // Given
         Files.writeString(folder.resolve("PG_VERSION"), "17\n");
         Files.writeString(folder.resolve("postmaster.pid"), ProcessHandle.current().pid() + "\n");

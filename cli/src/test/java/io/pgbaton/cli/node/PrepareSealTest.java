@@ -25,7 +25,7 @@ class PrepareSealTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-    void shouldNeverTakeTheOldPrimaryForThePrimary(int reads) throws IOException {
+    void shouldNeverMistakeTheOldPrimaryForThePrimary(int reads) throws IOException {
         // Given
         console.store.put(
                 Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", CommandConsole.NOW));

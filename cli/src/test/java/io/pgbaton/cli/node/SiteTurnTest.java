@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SiteTurnTest {
     /** While pg1 queries the other site's node, pg2 is promoted. */
     @Test
-    void I8_shouldNotStartAPrimaryByWhatTheStoreSaidBeforeOthersWereAsked(@TempDir Path folder)
+    void I8_shouldNotStartAPrimaryBasedOnEtcdStateReadBeforeQueryingOtherNodes(@TempDir Path folder)
             throws IOException {
         // Given
         Path asked = folder.resolve("asked");

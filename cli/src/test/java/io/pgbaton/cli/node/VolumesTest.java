@@ -21,7 +21,7 @@ class VolumesTest {
     @TempDir private Path folder;
 
     @Test
-    void shouldEmptyWhatIsThisServersAndLeaveTheRest() throws IOException {
+    void shouldDeleteThisServersFilesAndLeaveTheRest() throws IOException {
         // Given
         Path data = Files.createDirectories(folder.resolve("data"));
         Path space = Files.createDirectories(folder.resolve("space"));
@@ -53,7 +53,7 @@ class VolumesTest {
      * directory.
      */
     @Test
-    void shouldRefuseWhatAServerHasThatRuns() throws IOException {
+    void shouldRefuseADirectoryThatARunningServerUses() throws IOException {
         // Given
         Path log = Files.createDirectories(folder.resolve("log"));
         Path living = Files.createDirectories(folder.resolve("living"));
@@ -79,7 +79,7 @@ class VolumesTest {
     }
 
     @Test
-    void shouldRefuseToEmptyALogsFolderThatHasMore() throws IOException {
+    void shouldRefuseToEmptyAWalDirectoryThatHasOtherFiles() throws IOException {
         // Given
         Path log = Files.createDirectories(folder.resolve("log"));
         Files.createFile(log.resolve("00000002.history"));

@@ -62,7 +62,7 @@ class WalFolderTest {
     }
 
     @Test
-    void shouldHaveNothingWhereThereIsNoFolder() {
+    void shouldFindNothingIfTheDirectoryIsMissing() {
         // When
         WalFolder wal = new WalFolder(folder.resolve("none"));
 

@@ -48,7 +48,7 @@ class WorkingDataTest {
 
     /** The source's certificates, memory settings and addresses must not replace the node's. */
     @Test
-    void shouldKeepWhatIsTheNodesOwn() throws IOException {
+    void shouldKeepTheNodesOwnFilesAndSettings() throws IOException {
         // Given
         Files.writeString(data.resolve("server.crt"), "of pg1");
         Files.writeString(data.resolve("pg_hba_local.conf"), "of pg1");
@@ -99,7 +99,7 @@ class WorkingDataTest {
 
     /** A rewind deletes files that the source does not have, and a re-clone deletes all files. */
     @Test
-    void shouldKeepWhatSomebodyHasPutThereHoweverLargeItIs() throws IOException {
+    void shouldKeepAnOperatorsFilesRegardlessOfSize() throws IOException {
         // Given
         byte[] dump = new byte[3 << 20];
         dump[0] = 7;
@@ -122,7 +122,7 @@ class WorkingDataTest {
 
     /** The link's target is on the disk that has enough space for the data. */
     @Test
-    void shouldReplaceTheDataWhereALinkLeadsTo() throws IOException {
+    void shouldReplaceTheDataAtTheTargetOfALink() throws IOException {
         // Given
         Path disk = Files.move(data, Files.createDirectory(folder.resolve("disk")).resolve("pg"));
         Files.createSymbolicLink(data, disk);
@@ -143,7 +143,7 @@ class WorkingDataTest {
     }
 
     @Test
-    void shouldTakeTheSourcesPromiseWhereThatIsHigher() throws IOException {
+    void shouldUseTheSourcesPromiseIfItIsHigher() throws IOException {
         // Given
         directory.working().moveAside();
         copiedFromTheSource("5_90");
@@ -159,7 +159,7 @@ class WorkingDataTest {
      * I12 [T11]: after an interrupted run, the server cannot start and the promise is preserved.
      */
     @Test
-    void shouldLeaveNothingToStartWhileItIsWorkedOn() throws IOException {
+    void shouldLeaveNothingStartableWhileTheDataIsModified() throws IOException {
         // When
         directory.working().moveAside();
         copiedFromTheSource("3_60");
@@ -172,7 +172,7 @@ class WorkingDataTest {
     }
 
     @Test
-    void shouldGoOnWhereAnEarlierRunStopped() throws IOException {
+    void shouldResumeAnInterruptedRun() throws IOException {
         // Given
         directory.working().moveAside();
         copiedFromTheSource("3_60");

@@ -54,7 +54,7 @@ class ReceiversCommandTest {
     }
 
     @Test
-    void shouldShowHowItGoes() {
+    void shouldShowTheDeliveryStatus() {
         // Given
         declared();
         console.store.put(
@@ -75,7 +75,7 @@ class ReceiversCommandTest {
     }
 
     @Test
-    void shouldTakeAReceiverAway() {
+    void shouldRemoveAReceiver() {
         // Given
         declared();
 

@@ -32,7 +32,7 @@ class RestartCommandTest {
     }
 
     @Test
-    void shouldFollowItUntilAllAreBack() {
+    void shouldFollowTheRestartUntilAllNodesAreBack() {
         // Given
         decides(
                 request ->
@@ -60,7 +60,7 @@ class RestartCommandTest {
     }
 
     @Test
-    void shouldTellWhereItStopped() {
+    void shouldReportWhereTheRestartStopped() {
         // Given
         decides(
                 request ->
@@ -79,7 +79,7 @@ class RestartCommandTest {
     }
 
     @Test
-    void shouldOnlyShowItOnADryRun() {
+    void shouldOnlyShowThePlanOnADryRun() {
         // Given
         decides(request -> request.planned(STOPS));
 
@@ -93,7 +93,7 @@ class RestartCommandTest {
     }
 
     @Test
-    void shouldEndOneThatRuns() {
+    void shouldCancelARunningRestart() {
         // Given
         console.store.put(
                 KEY,
@@ -115,7 +115,7 @@ class RestartCommandTest {
     }
 
     @Test
-    void shouldTakeItBackWhereNobodyDecides() {
+    void shouldCancelTheRequestIfThereIsNoDecider() {
         // When
         int exit = console.run("restart");
 

@@ -50,7 +50,7 @@ class SiteCommandsTest {
     }
 
     @Test
-    void shouldSayWhatIsLostBeforeTheNameIsTypedAndAfter() {
+    void shouldReportTheDataLossBeforeAndAfterTheNameIsTyped() {
         // Given
         console.typed = Optional.of("b");
 
@@ -66,7 +66,7 @@ class SiteCommandsTest {
     }
 
     @Test
-    void shouldOrderNothingAtASiteThatWasNotMeant() {
+    void shouldRequestNothingAtTheWrongSite() {
         // When
         int exit = console.run("site", "take", "--force", "--reason", "fire", "--confirm", "a");
 
@@ -78,7 +78,7 @@ class SiteCommandsTest {
     }
 
     @Test
-    void shouldNotShowAnOldReportAsThePresent() {
+    void shouldNotShowAnOldReportAsCurrent() {
         // Given
         console.store.put(
                 Key.siteReport("orders"),
@@ -101,7 +101,7 @@ class SiteCommandsTest {
     }
 
     @Test
-    void shouldForgetWhatWasKeptOnceSomebodyHasSeenToIt() {
+    void shouldForgetSavedDataOnceAnOperatorHasHandledIt() {
         // Given
         Key<Rejoin> key = Key.rejoin("orders", new Epoch(2000), "pg4");
         console.store.put(
@@ -124,7 +124,7 @@ class SiteCommandsTest {
     }
 
     @Test
-    void shouldSendWhatIsForTheOtherSiteThere() {
+    void shouldPointToTheOtherSiteForCommandsThatMustRunThere() {
         // When
         console.run("restart");
         console.run("switchover", "--to", "pg2");

@@ -26,7 +26,7 @@ class ReturnLinesTest {
     }
 
     @Test
-    void shouldTellWhoCameBackIntoThisEpoch() {
+    void shouldShowNodesThatRejoinedInThisEpoch() {
         // Given
         Rejoin.Lost lost = new Rejoin.Lost(1, Lsn.parse("0/3000148"), Lsn.parse("0/3000250"), 3);
         console.store.put(
@@ -50,7 +50,7 @@ class ReturnLinesTest {
     }
 
     @Test
-    void shouldNotTellWhoCameBackEarlier() {
+    void shouldNotShowNodesThatRejoinedEarlier() {
         // Given
         console.store.put(
                 Key.rejoin("orders", Epoch.FIRST, "pg3"),
@@ -65,7 +65,7 @@ class ReturnLinesTest {
     }
 
     @Test
-    void shouldTellWhoIsToBeRecloned() {
+    void shouldShowNodesThatMustBeRecloned() {
         // Given
         console.store.put(
                 Key.epoch("orders", Epoch.FIRST),

@@ -126,7 +126,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void shouldShowWhatIsGoingOn() {
+    void shouldShowOperationsInProgress() {
         // Given
         console.store
                 .put(Key.recovery("orders"), Samples.journal(RecoveryPhase.PROMOTING))
@@ -201,7 +201,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void shouldTellADegradedRuleAndADriftedPool() {
+    void shouldReportADegradedRuleAndADriftedPool() {
         // Given
         console.store.put(
                 Key.spec("orders"),
@@ -243,7 +243,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void shouldSayThatNothingIsDecidedWithoutQuorumAndStillShowTheNodes() {
+    void shouldReportThatNothingIsDecidedWithoutQuorumAndStillShowTheNodes() {
         // Given
         console.store.away(true);
 
@@ -305,7 +305,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void shouldSayWhatToDoWhenThereIsNoClusterOrMoreThanOne() {
+    void shouldExplainWhatToDoWhenThereIsNoClusterOrMoreThanOne() {
         // Given
         CommandConsole none = new CommandConsole();
         console.store.put(

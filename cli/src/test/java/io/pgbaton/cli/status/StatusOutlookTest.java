@@ -37,12 +37,12 @@ class StatusOutlookTest {
     }
 
     @Test
-    void shouldPromiseAFailoverOtherwise() {
+    void shouldPredictAFailoverIfNothingBlocksIt() {
         assertThat(status()).contains(PROMISE);
     }
 
     @Test
-    void shouldBeginWithEtcdBeingBehind() {
+    void shouldReportFirstThatEtcdIsBehind() {
         // Given
         console.store.put(
                 Key.refusal("orders"),
@@ -61,7 +61,7 @@ class StatusOutlookTest {
     }
 
     @Test
-    void shouldSayThatAFailoverIsBlocked() {
+    void shouldReportThatAFailoverIsBlocked() {
         // Given
         console.store
                 .put(
@@ -89,7 +89,7 @@ class StatusOutlookTest {
     }
 
     @Test
-    void shouldNotPromiseAFailoverJustAfterAHold() {
+    void shouldNotPredictAFailoverJustAfterAHold() {
         // Given
         console.store.put(
                 Key.hold("orders"),

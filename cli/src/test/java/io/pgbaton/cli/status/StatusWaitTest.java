@@ -35,7 +35,7 @@ class StatusWaitTest {
     }
 
     @Test
-    void shouldWaitThroughAnAbsentEtcdAndARecovery() {
+    void shouldKeepWaitingThroughAnEtcdOutageAndARecovery() {
         // Given
         console.store.put(Key.recovery("orders"), Samples.journal(RecoveryPhase.PROMOTING));
         console.store.away(true);
@@ -55,7 +55,7 @@ class StatusWaitTest {
     }
 
     @Test
-    void shouldFailWhereEtcdStaysAway() {
+    void shouldFailIfEtcdStaysUnreachable() {
         // Given
         console.store.away(true);
 
@@ -68,7 +68,7 @@ class StatusWaitTest {
     }
 
     @Test
-    void shouldNotCallAPoolWellThatNobodySees() {
+    void shouldNotReportAnUnobservedPoolAsHealthy() {
         // Given
         monitors(false);
 
@@ -77,7 +77,7 @@ class StatusWaitTest {
     }
 
     @Test
-    void shouldNotCallAPoolWellThatIsAnEpochBehind() {
+    void shouldNotReportAPoolAsHealthyIfItIsAnEpochBehind() {
         // Given
         console.store.put(
                 Key.pool("orders", "rw"), new AppliedPool(Epoch.FIRST, PRIMARY, "pc", NOW));
@@ -87,7 +87,7 @@ class StatusWaitTest {
     }
 
     @Test
-    void shouldNotCallNodesWellThatAVantageDoesNotSee() {
+    void shouldNotReportNodesAsHealthyIfAVantageDoesNotSeeThem() {
         // Given
         console.store.delete(Key.monitor("c", "hm"));
 
@@ -98,7 +98,7 @@ class StatusWaitTest {
     }
 
     @Test
-    void shouldNotCallAClusterWellThatNobodyWouldFailOver() {
+    void shouldNotReportAClusterAsHealthyIfItWouldNotFailOver() {
         // Given
         console.store.put(
                 Key.hold("orders"), new Hold(Hold.Kind.OPERATOR, "ann", "new disks", NOW, null));

@@ -33,7 +33,7 @@ class MeasureTest {
     }
 
     @Test
-    void shouldPrintOneJsonValueAndOneLineButNoPasswordWhereTheDoorIsShut() {
+    void shouldPrintOneJsonValueAndOneLineButNoPasswordIfTheEndpointIsDown() {
         // Given
         console.environment.put("PGBATON_THROUGH", "postgresql://app:sesame@pool:6432/shop");
 
@@ -54,7 +54,7 @@ class MeasureTest {
     }
 
     @Test
-    void shouldLeaveTheVariableAloneWithoutMeasure() {
+    void shouldIgnoreTheEnvironmentVariableWithoutMeasure() {
         // Given
         console.environment.put("PGBATON_THROUGH", "what=ever");
 

@@ -45,7 +45,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldFollowItUntilTheNodeIsPrimary() {
+    void shouldFollowTheSwitchoverUntilTheNodeIsPrimary() {
         // Given
         decides(
                 request -> request.running(new Epoch(4), GOOD),
@@ -79,7 +79,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldTellWhyItWasRolledBack() {
+    void shouldReportWhyItWasRolledBack() {
         // Given
         decides(
                 request -> request.running(new Epoch(4), GOOD),
@@ -97,7 +97,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldTellWhyItWasRefused() {
+    void shouldReportWhyItWasRefused() {
         // Given
         decides(request -> request.answered(State.REFUSED, "the pre-flight report objects", BAD));
 
@@ -111,7 +111,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldOnlyLookOnADryRun() {
+    void shouldOnlyRunChecksOnADryRun() {
         // Given
         decides(request -> request.answered(State.CHECKED, null, GOOD));
 
@@ -125,7 +125,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldFailADryRunThatFindsSomething() {
+    void shouldFailADryRunThatFindsABlocker() {
         // Given
         decides(request -> request.answered(State.CHECKED, null, BAD));
 
@@ -138,7 +138,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldAskForALaterTimeAndNotWaitForIt() {
+    void shouldScheduleASwitchoverWithoutWaitingForIt() {
         // Given
         decides(request -> request.answered(State.CHECKED, null, GOOD));
 
@@ -154,7 +154,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldNotAskForALaterTimeWhatWouldBeRefusedNow() {
+    void shouldNotScheduleASwitchoverThatWouldBeRefusedNow() {
         // Given
         decides(request -> request.answered(State.CHECKED, null, BAD));
 
@@ -167,7 +167,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldTakeBackWhatHasNotBegun() {
+    void shouldCancelASwitchoverThatHasNotStarted() {
         // Given
         console.store.put(KEY, waiting());
 
@@ -181,7 +181,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldNotTakeBackWhatRuns() {
+    void shouldNotCancelARunningSwitchover() {
         // Given
         console.store.put(KEY, waiting().running(new Epoch(4), GOOD));
 
@@ -194,7 +194,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldNotAskWhileAnotherWaits() {
+    void shouldNotRequestASwitchoverWhileAnotherIsPending() {
         // Given
         console.store.put(KEY, waiting());
 
@@ -207,7 +207,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldTakeItBackWhenNobodyDecides() {
+    void shouldCancelTheRequestIfThereIsNoDecider() {
         // When
         int exit = console.run("switchover");
 
@@ -219,7 +219,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldShowInStatusThatOneIsAskedFor() {
+    void shouldShowARequestedSwitchoverInStatus() {
         // Given
         console.store.put(KEY, waiting());
         console.store.put(Key.decider("orders"), new Member("d1", "d1:8082", CommandConsole.NOW));
@@ -233,7 +233,7 @@ class SwitchoverCommandTest {
     }
 
     @Test
-    void shouldRefuseATimeThatIsNone() {
+    void shouldRefuseAnInvalidTime() {
         // When
         int exit = console.run("switchover", "--at", "tonight");
 

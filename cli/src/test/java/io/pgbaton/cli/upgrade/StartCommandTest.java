@@ -22,7 +22,7 @@ class StartCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"eighteen", "", "9.6", "018", "18beta", "-18"})
-    void shouldSayWhatAVersionLooksLike(String version) {
+    void shouldExplainTheVersionFormat(String version) {
         // When
         int exit = console.run("major-upgrade", "start", "--dry-run", "--to=" + version);
 
@@ -33,7 +33,7 @@ class StartCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"18", "18.6", " 18 "})
-    void shouldSayThatTheClusterIsNotAdopted(String version) {
+    void shouldReportThatTheClusterIsNotAdopted(String version) {
         // When
         int exit = console.run("major-upgrade", "start", "--dry-run", "--to", version);
 

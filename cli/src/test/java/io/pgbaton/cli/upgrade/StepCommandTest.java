@@ -29,7 +29,7 @@ class StepCommandTest {
     }
 
     @Test
-    void shouldDeleteNothingBeforeSomebodyAnswersForIt() {
+    void shouldDeleteNothingWithoutConfirmation() {
         // When
         int nobody = console.run("major-upgrade", "finish");
         int mistyped = console.run("major-upgrade", "finish", "--confirm", "billing");
@@ -44,7 +44,7 @@ class StepCommandTest {
     }
 
     @Test
-    void shouldSayWhatIsDeletedAndHaveTheNameTyped() {
+    void shouldShowWhatIsDeletedAndRequireTypingTheName() {
         // Given
         console.typed = Optional.of("orders");
 
@@ -63,7 +63,7 @@ class StepCommandTest {
     }
 
     @Test
-    void shouldAskNobodyForWhatCannotBeDone() {
+    void shouldNotPromptForAStepThatIsNotPossible() {
         // Given
         put(Samples.upgrade());
 
@@ -77,7 +77,7 @@ class StepCommandTest {
     }
 
     @Test
-    void shouldPrintTheFileThatIsInForceSinceTheMove() {
+    void shouldPrintTheClusterFileThatAppliesSinceTheSwitch() {
         // When
         int exit = console.run("major-upgrade", "file");
 

@@ -26,7 +26,7 @@ class UpgradeStatusCommandTest {
     }
 
     @Test
-    void shouldSayThatTheSidesCanChangePlaces() {
+    void shouldReportThatTheSidesCanBeSwitched() {
         // Given
         console.sides =
                 new SideLook(
@@ -56,7 +56,7 @@ class UpgradeStatusCommandTest {
     }
 
     @Test
-    void shouldShowHowFarEachCopyIsWhileThePrimaryDoesNotAnswer() {
+    void shouldShowTheProgressOfEachCopyWhileThePrimaryDoesNotRespond() {
         // Given
         console.store
                 .put(
@@ -81,7 +81,7 @@ class UpgradeStatusCommandTest {
     }
 
     @Test
-    void shouldNotRepeatWhatEachNodeTells() {
+    void shouldNotRepeatWhatEachNodeReports() {
         // Given
         String trouble = "tries again: pg2 does not answer";
         building("pg3-18 copies pg3");

@@ -20,7 +20,7 @@ class EvidenceFeedTest {
     private final EvidenceFeed feed = new EvidenceFeed(() -> millis * 1_000_000);
 
     @Test
-    void shouldAskAVantageThatHasNeverToldAnything() {
+    void shouldPollAVantageThatHasNeverReported() {
         // When
         boolean wanted = feed.wantsAnswer("a");
 
@@ -29,7 +29,7 @@ class EvidenceFeedTest {
     }
 
     @Test
-    void shouldAskTheVantageThatIsSilentWhileOthersAreHeard() {
+    void shouldPollASilentVantageWhileOthersReport() {
         // Given
         answers("a");
         answers("b");
@@ -45,7 +45,7 @@ class EvidenceFeedTest {
     }
 
     @Test
-    void shouldTellTheVantageThatCannotBeAsked() {
+    void shouldDetectAVantageThatDoesNotRespondToPolls() {
         // Given
         answers("a");
 
@@ -62,7 +62,7 @@ class EvidenceFeedTest {
      * The age of observations from Kafka is unknown until their delay has been stable for a second.
      */
     @Test
-    void shouldTakeWhatComesByKafkaToo() {
+    void shouldAcceptObservationsFromKafkaToo() {
         // When
         for (int i = 0; i < 6; i++) {
             feed.add(seen("a"));
@@ -75,7 +75,7 @@ class EvidenceFeedTest {
     }
 
     @Test
-    void shouldTakeKafkasWordForTheSilentVantageAlone() {
+    void shouldUseKafkaOnlyForTheSilentVantage() {
         // Given
         answers("a");
         millis += 3001;
@@ -95,7 +95,7 @@ class EvidenceFeedTest {
     }
 
     @Test
-    void shouldKnowHowOldAnAnswerIs() {
+    void shouldKnowTheAgeOfAResponse() {
         // Given
         answers("a");
 
@@ -110,7 +110,7 @@ class EvidenceFeedTest {
 
     /** The age of a response to a long poll is unknown until the monitor's clock has been read. */
     @Test
-    void shouldTakeAnAnswerWithoutAClockOnlyOnceTheClockWasRead() {
+    void shouldAcceptAResponseWithoutAClockOnlyOnceTheClockWasRead() {
         // Given
         feed.answered("a", null, 0, List.of(seen("a")));
         assertThat(feed.now().of("pg1")).isEmpty();

@@ -31,7 +31,7 @@ class FleetFeedTest {
     }
 
     @Test
-    void shouldReadWhatItDoesNotFollowYet() {
+    void shouldReadFromEtcdUntilTheWatchHasStarted() {
         // When
         store.put(Key.fleet(), ONE);
 
@@ -44,7 +44,7 @@ class FleetFeedTest {
      * unknown.
      */
     @Test
-    void shouldAnswerWithoutAReadUnlessTheStoreMayHaveAnother() {
+    void shouldAnswerFromTheCacheUnlessItMayBeOutdated() {
         // Given
         feed.start();
         await().until(() -> answersAlone());

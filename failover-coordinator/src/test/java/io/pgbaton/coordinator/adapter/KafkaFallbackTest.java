@@ -19,7 +19,7 @@ class KafkaFallbackTest {
                     });
 
     @Test
-    void shouldBeThereForAsLongAsItIsNeeded() {
+    void shouldRunForAsLongAsItIsNeeded() {
         // When
         needed.set(true);
         look(KafkaFallback.PATIENCE);
@@ -40,7 +40,7 @@ class KafkaFallbackTest {
      * decider.
      */
     @Test
-    void shouldNotBeginForAMoment() {
+    void shouldNotStartForABriefNeed() {
         // When
         for (int i = 0; i < 5; i++) {
             needed.set(true);

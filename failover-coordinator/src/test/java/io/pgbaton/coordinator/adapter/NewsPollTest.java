@@ -76,7 +76,7 @@ class NewsPollTest {
     }
 
     @Test
-    void shouldHaveOneQuestionOpenForWhatIsNewsNext() {
+    void shouldKeepOneLongPollOpenForTheNextChange() {
         try (NewsPoll poll = poll()) {
             // When
             answers.add("{\"vantage\":\"a\",\"news\":41,\"nodes\":[]}");
@@ -92,7 +92,7 @@ class NewsPollTest {
 
     /** After a failure the monitor may have been replaced by one with a lower change counter. */
     @Test
-    void shouldBeginAnewAfterAFailure() {
+    void shouldStartOverAfterAFailure() {
         try (NewsPoll poll = poll()) {
             // When
             answers.add("{\"vantage\":\"a\",\"news\":41,\"nodes\":[]}");
@@ -107,7 +107,7 @@ class NewsPollTest {
     }
 
     @Test
-    void shouldAskNothingMoreOnceItDecidesNoMore() {
+    void shouldStopPollingOnceItIsNoLongerTheDecider() {
         try (NewsPoll poll = poll()) {
             await().until(() -> asked.size() == 1);
 
@@ -129,7 +129,7 @@ class NewsPollTest {
      * busy loop.
      */
     @Test
-    void shouldNotGoOnAskingWhoDoesNotCount() {
+    void shouldNotKeepPollingAMonitorWithoutAChangeCounter() {
         try (NewsPoll poll = poll()) {
             // When
             answers.add("{\"vantage\":\"a\",\"nodes\":[]}");

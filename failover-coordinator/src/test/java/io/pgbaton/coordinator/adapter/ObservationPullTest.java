@@ -49,7 +49,7 @@ class ObservationPullTest {
     }
 
     @Test
-    void shouldAskTheVantageThatIsWantedAndNoOther() throws Exception {
+    void shouldPollOnlyTheVantageThatIsNeeded() throws Exception {
         // Given
         long before = System.nanoTime();
         monitor("a");
@@ -76,7 +76,7 @@ class ObservationPullTest {
     }
 
     @Test
-    void shouldAskTheOthersThoughOneIsGone() throws Exception {
+    void shouldPollTheOtherMonitorsIfOneIsDown() throws Exception {
         // Given
         monitor("a");
         monitor("b");

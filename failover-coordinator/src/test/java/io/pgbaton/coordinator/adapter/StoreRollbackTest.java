@@ -32,7 +32,7 @@ class StoreRollbackTest {
      */
     @ParameterizedTest
     @CsvSource({"1, true", "2, true", "3, false"})
-    void shouldMarkWhatIsNoNewerThanWhatWasKnown(int found, boolean marked) {
+    void shouldMarkATopologyThatIsNotNewerThanTheKnownOne(int found, boolean marked) {
         // Given
         store.put(Key.topology("orders"), topology(found));
 
@@ -44,7 +44,7 @@ class StoreRollbackTest {
     }
 
     @Test
-    void shouldTellThatAnEmptyStoreHasLostACluster() {
+    void shouldReportThatAnEmptyEtcdHasLostACluster() {
         // When
         copies.mark(known(2));
 

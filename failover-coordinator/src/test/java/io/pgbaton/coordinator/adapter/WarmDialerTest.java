@@ -53,7 +53,7 @@ class WarmDialerTest {
     }
 
     @Test
-    void shouldGiveWhatItKeeps() throws NodeException {
+    void shouldReturnTheConnectionOpenedInAdvance() throws NodeException {
         // Given
         Connection kept = keep();
 
@@ -67,7 +67,7 @@ class WarmDialerTest {
     }
 
     @Test
-    void shouldDialOnceMoreWhereTheFirstLookFindsTheKeptOneOver() throws NodeException {
+    void shouldReconnectIfTheFirstCheckFindsTheKeptConnectionBroken() throws NodeException {
         // Given
         Connection kept = keep();
         kept.failing = NodeException.Kind.BROKEN;
@@ -87,7 +87,7 @@ class WarmDialerTest {
 
     /** The statement may have been executed before the connection broke (I11). */
     @Test
-    void shouldNotRepeatWhatCameAfterTheFirstLook() throws NodeException {
+    void shouldNotRetryAStatementAfterTheFirstCheck() throws NodeException {
         // Given
         Connection kept = keep();
         Session given = dialer.connect(PG2, CONTROL, STEP);
@@ -107,7 +107,7 @@ class WarmDialerTest {
     @EnumSource(
             value = NodeException.Kind.class,
             names = {"SILENT", "SQL", "REJECTED"})
-    void shouldNotDialOnceMoreForAnotherTrouble(NodeException.Kind kind) {
+    void shouldNotReconnectForOtherErrors(NodeException.Kind kind) {
         // Given
         Connection kept = keep();
         kept.failing = kind;
@@ -120,7 +120,7 @@ class WarmDialerTest {
     }
 
     @Test
-    void shouldOpenOneAtATime() {
+    void shouldOpenOneConnectionAtATime() {
         // When
         dialer.warm(PG2, CONTROL);
         await().until(() -> dialled.size() == 1);
@@ -134,7 +134,7 @@ class WarmDialerTest {
 
     /** An inspection needs a new connection, because it has to prove what a new session sees. */
     @Test
-    void shouldDialLooksAnew() throws NodeException {
+    void shouldUseANewConnectionForInspections() throws NodeException {
         // Given
         mayConnect.countDown();
         Login look =
@@ -155,7 +155,7 @@ class WarmDialerTest {
      * reload.
      */
     @Test
-    void shouldPingAnew() throws NodeException {
+    void shouldUseANewConnectionForPings() throws NodeException {
         // Given
         keep();
 

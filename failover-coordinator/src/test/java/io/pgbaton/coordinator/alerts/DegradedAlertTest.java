@@ -19,7 +19,7 @@ class DegradedAlertTest {
     private final DegradedAlert alert = new DegradedAlert(fixture.alerting());
 
     @Test
-    void shouldOpenOnceWhileFewerAreAskedForThanTheFileSays() {
+    void shouldAlertOnceWhileFewerAcknowledgementsAreRequiredThanConfigured() {
         // When
         alert.look(rule(1));
         alert.look(rule(1));
@@ -38,7 +38,7 @@ class DegradedAlertTest {
     }
 
     @Test
-    void shouldBeCriticalWhereCommitsWaitForNobody() {
+    void shouldBeCriticalIfCommitsWaitForNoStandby() {
         // Given
         alert.look(rule(1));
         told(1);
@@ -58,7 +58,7 @@ class DegradedAlertTest {
     }
 
     @Test
-    void shouldResolveOnceItIsWholeAgain() {
+    void shouldResolveOnceTheRuleIsNoLongerDegraded() {
         // Given
         alert.look(rule(0));
         told(1);
@@ -73,7 +73,7 @@ class DegradedAlertTest {
     }
 
     @Test
-    void shouldResolveWhatAPredecessorOpened() {
+    void shouldResolveAnAlertThatAPredecessorRaised() {
         // Given
         alert.look(rule(1));
         told(1);
@@ -87,7 +87,7 @@ class DegradedAlertTest {
     }
 
     @Test
-    void shouldSayNothingWhereTheRuleIsWhole() {
+    void shouldNotAlertIfTheRuleIsNotDegraded() {
         // When
         alert.look(rule(2));
 

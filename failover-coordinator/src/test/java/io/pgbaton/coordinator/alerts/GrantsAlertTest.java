@@ -20,7 +20,7 @@ class GrantsAlertTest {
     private final GrantsAlert alert = new GrantsAlert(fixture.alerting());
 
     @Test
-    void shouldCallAPersonOnceBeforeThePrimaryDies() {
+    void shouldAlertOnceBeforeThePrimaryFails() {
         // Given
         fixture.answers("pg2", DeciderFixture.hidden());
 
@@ -43,7 +43,7 @@ class GrantsAlertTest {
 
     /** If the standbys are down, the missing grant is visible only on the primary. */
     @Test
-    void shouldSeeItOnThePrimaryToo() {
+    void shouldDetectTheMissingGrantOnThePrimaryToo() {
         // Given
         NodeState.Sender hidden =
                 new NodeState.Sender("pg2", NodeState.HIDDEN, NodeState.HIDDEN, null, 0);
@@ -58,7 +58,7 @@ class GrantsAlertTest {
     }
 
     @Test
-    void shouldResolveOnceAllMayBeReadAgain() {
+    void shouldResolveOnceEverythingIsReadableAgain() {
         // Given
         fixture.answers("pg2", DeciderFixture.hidden());
         alert.look(fixture.evidence());
@@ -77,7 +77,7 @@ class GrantsAlertTest {
     }
 
     @Test
-    void shouldSayNothingWhereAllMayBeRead() {
+    void shouldNotAlertIfEverythingIsReadable() {
         // When
         alert.look(fixture.evidence());
 

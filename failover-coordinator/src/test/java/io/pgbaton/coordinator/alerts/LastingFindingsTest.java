@@ -25,7 +25,7 @@ class LastingFindingsTest {
     private long nanos;
 
     @Test
-    void shouldTellWhatLastsOnce() {
+    void shouldAlertOnceForAPersistentFinding() {
         // When
         lookFor(lasting(), PATIENCE * 3, GONE);
 
@@ -45,7 +45,7 @@ class LastingFindingsTest {
     }
 
     @Test
-    void shouldNotTellWhatPasses() {
+    void shouldNotAlertForATransientFinding() {
         // Given
         LastingFindings lasting = lasting();
 
@@ -61,7 +61,7 @@ class LastingFindingsTest {
 
     /** A server that crashes repeatedly raises only one alert. */
     @Test
-    void shouldTellWhatComesAndGoesAsOne() {
+    void shouldRaiseOneAlertForAFlappingFinding() {
         // Given
         LastingFindings lasting = lasting();
 
@@ -77,7 +77,7 @@ class LastingFindingsTest {
     }
 
     @Test
-    void shouldEndWhatAPredecessorHasToldOnceItIsFoundNoMore() {
+    void shouldResolveAPredecessorsAlertOnceTheFindingIsGone() {
         // Given
         lookFor(lasting(), PATIENCE + 1, GONE);
         await().until(() -> !fixture.store.list(Key.alertsPrefix("orders")).entries().isEmpty());

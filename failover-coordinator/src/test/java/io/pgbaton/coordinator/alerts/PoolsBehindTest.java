@@ -34,7 +34,7 @@ class PoolsBehindTest {
     private long nanos;
 
     @Test
-    void shouldCallAPersonWhereNobodyLeadsAPool() {
+    void shouldAlertIfNoConfiguratorManagesAPool() {
         // When
         lookFor(watch(fixture.context), 20);
 
@@ -45,7 +45,7 @@ class PoolsBehindTest {
     }
 
     @Test
-    void shouldCallAPersonWhereAPoolStillLeadsToTheOldPrimary() {
+    void shouldAlertIfAPoolStillRoutesToTheOldPrimary() {
         // Given
         applied(3);
 
@@ -59,7 +59,7 @@ class PoolsBehindTest {
     }
 
     @Test
-    void shouldBearAPoolThatIsLateForAMoment() {
+    void shouldTolerateAPoolThatIsBrieflyLate() {
         // Given
         PoolsBehind watch = watch(fixture.context);
         lookFor(watch, 10);
@@ -73,7 +73,7 @@ class PoolsBehindTest {
     }
 
     @Test
-    void shouldNotAddUpTheMomentsAfterTwoRoleChanges() {
+    void shouldNotAddUpTheDelaysAfterTwoRoleChanges() {
         // Given
         PoolsBehind watch = watch(fixture.context);
         applied(3);
@@ -89,7 +89,7 @@ class PoolsBehindTest {
     }
 
     @Test
-    void shouldEndTheAlertWhenThePoolFollows() {
+    void shouldResolveTheAlertWhenThePoolFollows() {
         // Given
         PoolsBehind watch = watch(fixture.alerting());
         lookFor(watch, 20);
@@ -107,7 +107,7 @@ class PoolsBehindTest {
      * A change of the cluster file creates a new watch, which must resolve the old watch's alert.
      */
     @Test
-    void shouldEndTheAlertOfAPoolThatIsInTheFileNoMore() {
+    void shouldResolveTheAlertOfAPoolRemovedFromTheClusterFile() {
         // Given
         lookFor(watch(fixture.alerting()), 20);
         await().until(() -> !fixture.told.isEmpty());

@@ -24,7 +24,7 @@ class SchedulerWatchTest {
     private long nanos;
 
     @Test
-    void shouldCallAPersonWhereNobodyTakesTheBackups() {
+    void shouldAlertIfNoSchedulerTakesTheBackups() {
         // Given
         SchedulerWatch watch = watch(fixture.context);
 
@@ -45,7 +45,7 @@ class SchedulerWatchTest {
 
     /** During an upgrade, the backup-schedulers restart one after the other. */
     @Test
-    void shouldBearSchedulersThatRestart() {
+    void shouldTolerateSchedulersThatRestart() {
         // Given
         SchedulerWatch watch = watch(fixture.context);
         lookFor(watch, 4);
@@ -61,7 +61,7 @@ class SchedulerWatchTest {
     }
 
     @Test
-    void shouldEndTheAlertOnceOneIsElected() {
+    void shouldResolveTheAlertOnceASchedulerIsElected() {
         // Given
         SchedulerWatch watch = watch(fixture.alerting());
         lookFor(watch, 5);
@@ -79,7 +79,7 @@ class SchedulerWatchTest {
      * A change of the cluster file creates a new watch, which must resolve the old watch's alert.
      */
     @Test
-    void shouldEndTheAlertWhereTheFileHasNoBackupsAnyMore() {
+    void shouldResolveTheAlertIfBackupsAreRemovedFromTheClusterFile() {
         // Given
         lookFor(watch(fixture.alerting()), 5);
         await().until(() -> !fixture.told.isEmpty());
@@ -92,7 +92,7 @@ class SchedulerWatchTest {
     }
 
     @Test
-    void shouldNotTakeASilentStoreForAMissingScheduler() {
+    void shouldNotMistakeAnUnresponsiveEtcdForAMissingScheduler() {
         // Given
         SchedulerWatch watch = watch(fixture.context);
         fixture.store.away(true);

@@ -34,7 +34,7 @@ class StoreBehindTest {
                     () -> nanos);
 
     @Test
-    void shouldGoByTheStoreAsLongAsNobodyKnowsBetter() {
+    void shouldTrustEtcdAsLongAsNoNodeIsAheadOfIt() {
         // Given
         fixture.answers(
                 "pg2",
@@ -46,7 +46,7 @@ class StoreBehindTest {
     }
 
     @Test
-    void shouldTellWhoKnowsBetterAndWhatEndsIt() {
+    void shouldReportWhichNodeIsAheadOfEtcdAndTheRemedy() {
         // Given
         fixture.answers("pg2", DeciderFixture.promised(DeciderFixture.standby("pg2"), "5_3"));
 
@@ -64,7 +64,7 @@ class StoreBehindTest {
     }
 
     @Test
-    void shouldCallAPersonWhenItLasts() {
+    void shouldAlertIfEtcdStaysBehind() {
         // Given
         fixture.answers("pg2", DeciderFixture.promised(DeciderFixture.standby("pg2"), "5_3"));
         behind.serve(fixture.evidence());
@@ -83,7 +83,7 @@ class StoreBehindTest {
 
     /** An adoption is interrupted if its nodes respond too slowly or its decider dies. */
     @Test
-    void shouldLetAnAdoptionThatWasBrokenOffBeDoneAgain() {
+    void shouldAllowAnInterruptedAdoptionToBeRepeated() {
         // Given
         JournalBook book =
                 new JournalBook(
@@ -111,7 +111,7 @@ class StoreBehindTest {
      * Restored keys may lack voters that were added since, which the nodes' promises do not reveal.
      */
     @Test
-    void shouldNotGoByKeysThatWerePutBack() {
+    void shouldNotTrustRestoredKeys() {
         // Given
         fixture.store.put(
                 Key.putBack("orders"), new PutBack("ann", DeciderFixture.NOW, DeciderFixture.NOW));
@@ -122,7 +122,7 @@ class StoreBehindTest {
     }
 
     @Test
-    void shouldGoByTheNodesOnceSomebodyConsents() {
+    void shouldUseTheNodesStateOnceAnOperatorConsents() {
         // Given
         fixture.answers("pg2", DeciderFixture.promised(DeciderFixture.standby("pg2"), "5_3"));
         fixture.store.put(Key.consent("orders"), new Consent("ann", DeciderFixture.NOW));
@@ -142,7 +142,7 @@ class StoreBehindTest {
     }
 
     @Test
-    void shouldNotGoByAnOldConsent() {
+    void shouldIgnoreAnOldConsent() {
         // Given
         fixture.answers("pg2", DeciderFixture.promised(DeciderFixture.standby("pg2"), "5_3"));
         fixture.store.put(Key.consent("orders"), new Consent("ann", DeciderFixture.NOW));

@@ -52,7 +52,7 @@ class SuspicionWriterTest {
     }
 
     @Test
-    void shouldDeleteAgainWhatCouldNotBeDeleted() {
+    void shouldRetryAFailedDeletion() {
         // Given
         suspect();
         await().until(this::suspected);
@@ -71,7 +71,7 @@ class SuspicionWriterTest {
     }
 
     @Test
-    void shouldDeleteWhatWasWrittenWithoutAnswer() {
+    void shouldDeleteASuspicionWhoseWriteGotNoResponse() {
         // Given
         fixture.store.fail(MemoryStore.Fault.ANSWER_LOST);
         checksLeft.set(2);

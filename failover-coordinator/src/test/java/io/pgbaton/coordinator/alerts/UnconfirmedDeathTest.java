@@ -35,7 +35,7 @@ class UnconfirmedDeathTest {
                     nanos::get);
 
     @Test
-    void shouldSayNodeByNodeWhyNobodyIsPromoted() {
+    void shouldExplainPerNodeWhyNoStandbyIsPromoted() {
         // Given
         dies();
         fixture.refuses("pg2");
@@ -59,7 +59,7 @@ class UnconfirmedDeathTest {
     }
 
     @Test
-    void shouldTellItOnce() {
+    void shouldReportTheRefusalOnce() {
         // Given
         dies();
         fixture.refuses("pg2");
@@ -74,7 +74,7 @@ class UnconfirmedDeathTest {
 
     /** In every failover, the vantages briefly see the failure before the voters do. */
     @Test
-    void shouldSayNothingOfWhatPasses() {
+    void shouldNotReportATransientCondition() {
         // Given
         dies();
         fixture.refuses("pg2");
@@ -92,7 +92,7 @@ class UnconfirmedDeathTest {
     }
 
     @Test
-    void shouldSayNothingWhereAVoterHearsThePrimary() {
+    void shouldNotReportIfAVoterIsStillConnectedToThePrimary() {
         // Given
         dies();
         fixture.refuses("pg2");
@@ -121,7 +121,7 @@ class UnconfirmedDeathTest {
 
     /** Enough voters are reachable, but the monitor role lacks the grant to read their state. */
     @Test
-    void shouldSayThatVotersMayNotBeRead() {
+    void shouldReportThatTheVotersStatusIsUnreadable() {
         // Given
         fixture.refuses("pg1");
         fixture.answers("pg2", DeciderFixture.hidden());

@@ -39,7 +39,7 @@ class VerdictRecorderTest {
     }
 
     @Test
-    void shouldStoreWhatLasts() {
+    void shouldStoreAPersistentVerdict() {
         // Given
         judged(new Verdict.UnreachableFrom(List.of("c")));
         assertThat(decider.book.notices().verdict()).isEmpty();
@@ -62,7 +62,7 @@ class VerdictRecorderTest {
      * A short-lived verdict is not written to etcd, so that a failover does not wait for the write.
      */
     @Test
-    void shouldNotStoreWhatPasses() {
+    void shouldNotStoreATransientVerdict() {
         // When
         judged(new Verdict.Suspected(List.of("a")));
         decider.pass(Duration.ofMillis(999));
@@ -85,7 +85,7 @@ class VerdictRecorderTest {
     }
 
     @Test
-    void shouldOpenAnAlertAndResolveIt() {
+    void shouldRaiseAnAlertAndResolveIt() {
         // When
         lasting(new Verdict.DiskFull());
         lasting(new Verdict.DiskFull());
@@ -116,7 +116,7 @@ class VerdictRecorderTest {
 
     /** The decider that opened the alert has been replaced. */
     @Test
-    void shouldResolveWhatAPredecessorOpened() {
+    void shouldResolveAnAlertThatAPredecessorRaised() {
         // Given
         lasting(new Verdict.ReadOnly());
         VerdictRecorder successor =

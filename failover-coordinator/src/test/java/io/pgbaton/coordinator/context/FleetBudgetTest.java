@@ -22,7 +22,7 @@ class FleetBudgetTest {
     private final DeciderFixture fixture = new DeciderFixture("");
 
     @Test
-    void shouldLetMoreBeginInALargeFleet() {
+    void shouldAllowMoreFailoversInALargeFleet() {
         // Given
         FleetLedger five = FleetLedger.EMPTY;
         for (int i = 0; i < 5; i++) {
@@ -51,7 +51,7 @@ class FleetBudgetTest {
      * failover.
      */
     @Test
-    void shouldBeginNothingWhereAnotherCountedMeanwhile() {
+    void shouldNotBeginIfAnotherFailoverWasCountedConcurrently() {
         // Given
         Change<FleetLedger> stale = budget(1).count("orders", DeciderFixture.NOW);
         fixture.store.put(Key.fleet(), FleetLedger.EMPTY.with("users", DeciderFixture.NOW, MINUTE));

@@ -24,14 +24,14 @@ class LastRoleChangeTest {
     private final Evidence evidence = aged(new DeciderFixture("").whole().evidence());
 
     @Test
-    void shouldLeaveEverythingAsItIsWhereNothingMoved() {
+    void shouldKeepAllObservationsIfThePrimaryDidNotChange() {
         // Then
         assertThat(lastRoleChange.since(evidence)).isEqualTo(evidence);
         assertThat(lastRoleChange.recent()).isFalse();
     }
 
     @Test
-    void shouldForgetWhatWasSeenOfTheOldPrimaryBeforeTheMove() {
+    void shouldDiscardOldPrimaryObservationsFromBeforeTheRoleChange() {
         // Given
         lastRoleChange.sealed("pg1", "pg2");
 
@@ -46,7 +46,7 @@ class LastRoleChangeTest {
     }
 
     @Test
-    void shouldKeepWhatWasSeenOfItAfterTheMove() {
+    void shouldKeepOldPrimaryObservationsFromAfterTheRoleChange() {
         // Given
         lastRoleChange.sealed("pg1", "pg2");
 
@@ -59,7 +59,7 @@ class LastRoleChangeTest {
     }
 
     @Test
-    void shouldBeOverWhenNothingFreshCanBeOlder() {
+    void shouldExpireOnceNoFreshObservationCanPredateTheRoleChange() {
         // Given
         lastRoleChange.sealed("pg1", "pg2");
 
@@ -73,7 +73,7 @@ class LastRoleChangeTest {
 
     /** The new primary was down, came back and was sealed before the monitors probed it again. */
     @Test
-    void shouldNotHoldAgainstTheNewPrimaryWhatWasMissedBeforeItsSeal() {
+    void shouldIgnoreFailedProbesOfTheNewPrimaryFromBeforeItsSeal() {
         // Given
         Evidence down = refused("pg2");
         lastRoleChange.sealed("pg1", "pg2");
@@ -89,7 +89,7 @@ class LastRoleChangeTest {
      * Every probe since the seal has failed too, but the series of failures began before the seal.
      */
     @Test
-    void shouldCountWhatTheNewPrimaryIsMissedForFromItsSealOn() {
+    void shouldCountFailedProbesOfTheNewPrimaryFromItsSealOn() {
         // Given
         Evidence down = refused("pg2");
         lastRoleChange.sealed("pg1", "pg2");
@@ -105,7 +105,7 @@ class LastRoleChangeTest {
 
     /** The primary was considered dead, and was then re-adopted. */
     @Test
-    void shouldKeepWhatAPrimaryAnsweredBeforeItGotTheRoleBack() {
+    void shouldKeepAPrimarysResponsesFromBeforeItsReadoption() {
         // Given
         lastRoleChange.sealed("pg1", "pg1");
 

@@ -16,7 +16,7 @@ class RefusalsTest {
     private final Refusals refusals = new Refusals(fixture.context, fixture.book);
 
     @Test
-    void shouldCallAPersonOnceWhereNobodyTakesTheWritesForLong() {
+    void shouldAlertOnceIfThereIsNoPrimaryForLong() {
         // Given
         refuse(Veto.TOO_FEW_REACHABLE);
         boolean early = !alerts().isEmpty();
@@ -32,7 +32,7 @@ class RefusalsTest {
     }
 
     @Test
-    void shouldNotCallForOneThatIsOverSoon() {
+    void shouldNotAlertForABriefRefusal() {
         // Given
         refuse(Veto.TOO_FEW_REACHABLE);
         fixture.pass(Refusals.LASTING);
@@ -46,7 +46,7 @@ class RefusalsTest {
     }
 
     @Test
-    void shouldCallAtOnceWhereAPersonsWordIsAllThatIsMissing() {
+    void shouldAlertImmediatelyIfOnlyAnOperatorsCommandIsMissing() {
         // When
         refuse(Veto.ON_HOLD);
         fixture.pass(Refusals.LASTING);

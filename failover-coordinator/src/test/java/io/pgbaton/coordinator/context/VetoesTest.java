@@ -23,14 +23,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class VetoesTest {
 
     @Test
-    void shouldLetItBeginWhereNothingStandsAgainstIt() {
+    void shouldAllowAFailoverIfNothingBlocksIt() {
         // Then
         assertThat(standing(convicted(""), 0)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"manual", "advise"})
-    void shouldTellWhatItWouldDoWhereItMayNot(String mode) {
+    void shouldReportWhatItWouldDoIfFailoverIsNotAutomatic(String mode) {
         // Given
         DeciderFixture fixture = convicted("  failover: { mode: " + mode + " }\n");
 
@@ -105,7 +105,7 @@ class VetoesTest {
     }
 
     @Test
-    void shouldThawWhenThePrimaryIsHealthy() {
+    void shouldLiftTheFreezeWhenThePrimaryIsHealthy() {
         // Given
         DeciderFixture fixture = convicted("");
         Vetoes vetoes = vetoes(fixture, 3);
@@ -122,7 +122,7 @@ class VetoesTest {
     }
 
     @Test
-    void shouldNotTouchAPersonsHoldWhenThePrimaryIsHealthy() {
+    void shouldKeepAnOperatorsHoldWhenThePrimaryIsHealthy() {
         // Given
         DeciderFixture fixture = convicted("");
         Hold theirs = new Hold(Hold.Kind.OPERATOR, "ann", "racks", DeciderFixture.NOW, null);
@@ -136,7 +136,7 @@ class VetoesTest {
     }
 
     @Test
-    void shouldCallAPersonOnceAndTellWhenItIsOver() {
+    void shouldAlertOnceAndResolveWhenTheVetoEnds() {
         // Given
         DeciderFixture fixture = convicted("");
         Topology topology = fixture.topology("pg1");
@@ -162,7 +162,7 @@ class VetoesTest {
     }
 
     @Test
-    void shouldCallNobodyWhereNoCommandHelps() {
+    void shouldNotAlertIfNoCommandHelps() {
         // Given
         DeciderFixture fixture = convicted("");
         Refusals refusals = new Refusals(fixture.context, fixture.book);

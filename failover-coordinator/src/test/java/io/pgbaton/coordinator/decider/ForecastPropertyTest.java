@@ -104,7 +104,7 @@ class ForecastPropertyTest {
     }
 
     @Property
-    void shouldForetellWhoFollowsThePrimary(@ForAll("clusters") Cluster cluster) {
+    void shouldPredictWhichNodeReplacesThePrimary(@ForAll("clusters") Cluster cluster) {
         // Given
         DeciderFixture dead = cluster.dead();
         Topology topology = dead.topology("pg1");
@@ -123,7 +123,7 @@ class ForecastPropertyTest {
     }
 
     @Property
-    void shouldForetellWhetherWritesWaitForALostStandby(@ForAll("clusters") Cluster cluster) {
+    void shouldPredictWhetherWritesWaitForALostStandby(@ForAll("clusters") Cluster cluster) {
         // Given
         Set<String> following = cluster.following();
 
@@ -150,7 +150,7 @@ class ForecastPropertyTest {
      * or to manual mode.
      */
     @Property
-    void shouldFindThatNobodyFollows(@ForAll("clusters") Cluster cluster) {
+    void shouldFindThatNoStandbyCanReplaceThePrimary(@ForAll("clusters") Cluster cluster) {
         // Given
         Outlook outlook = outlook(cluster);
         boolean meant = cluster.held || cluster.file.contains("manual");

@@ -30,7 +30,7 @@ class NextStepTest {
 
     /** An open recovery is continued first, even if the primary has been declared failed. */
     @Test
-    void shouldCarryOnWhatWasBegunBeforeAnythingElse() {
+    void shouldContinueAnOpenRecoveryBeforeAnythingElse() {
         // When
         NextStep next = next(begun(), SHORT, true, fixture.topology("pg1"));
 
@@ -49,7 +49,7 @@ class NextStepTest {
     }
 
     @Test
-    void shouldGiveUpAnOldPrimaryThatIsGoneWhereTheOthersAreEnough() {
+    void shouldAbandonAnUnreachableOldPrimaryIfTheOtherNodesSuffice() {
         // Given
         fixture.refuses("pg1");
 
@@ -59,7 +59,7 @@ class NextStepTest {
     }
 
     @Test
-    void shouldNeverGiveUpWithoutAnotherWay() {
+    void shouldNeverAbandonAnEpochWithoutAnAlternative() {
         // Given
         fixture.refuses("pg1");
         fixture.refuses("pg3");
@@ -69,7 +69,7 @@ class NextStepTest {
     }
 
     @Test
-    void shouldGoOnWithAnOldPrimaryThatAnswersUntilItWasInVainForFiveSeconds() {
+    void shouldRetryAReachableOldPrimaryUntilFiveSecondsPassWithoutProgress() {
         assertThat(givenUp(readopting(), SHORT)).isEmpty();
         assertThat(givenUp(readopting(), LONG))
                 .contains("pg1 is unreachable or makes no progress; another node can be promoted");
@@ -80,7 +80,7 @@ class NextStepTest {
      * gains nothing.
      */
     @Test
-    void shouldNotGiveUpAnEpochInWhichNobodyWasChosen() {
+    void shouldNotAbandonAnEpochWithoutAChosenCandidate() {
         // Given
         fixture.refuses("pg1");
 
@@ -93,7 +93,7 @@ class NextStepTest {
      * retried first.
      */
     @Test
-    void shouldTakeTheWayOutOfALostCandidateOnlyAfterItWasInVain() {
+    void shouldAbandonALostCandidateOnlyAfterRetriesMadeNoProgress() {
         // Given
         fixture.answers("pg1", DeciderFixture.cutOff());
         fixture.refuses("pg2");
@@ -117,7 +117,7 @@ class NextStepTest {
 
     /** The old primary is no longer fenced, and may be serving clients undetected. */
     @Test
-    void shouldNotGiveUpAnOldPrimaryThatAcknowledgesAlone() {
+    void shouldNotAbandonAnOldPrimaryThatAcknowledgesAlone() {
         // Given
         fixture.refuses("pg1");
         Topology whole = fixture.topology("pg1");

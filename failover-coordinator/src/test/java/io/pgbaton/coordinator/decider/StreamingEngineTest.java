@@ -128,7 +128,7 @@ class StreamingEngineTest {
     }
 
     @Test
-    void shouldRecoverWhereThePrimaryIsConvictedAndItsVotersAreReachable() {
+    void shouldRecoverIfThePrimaryIsConvictedAndItsVotersAreReachable() {
         // Given
         Topology topology = waitingFor(1);
         primaryDies();
@@ -145,7 +145,7 @@ class StreamingEngineTest {
      * needs a majority.
      */
     @Test
-    void shouldTouchNothingWhereTooFewVotersAreReachable() {
+    void shouldChangeNothingIfTooFewVotersAreReachable() {
         // Given
         Topology topology = waitingFor(3);
         primaryDies("r3", "r4");
@@ -161,7 +161,7 @@ class StreamingEngineTest {
     }
 
     @Test
-    void shouldPromoteNobodyWhereTwoNodesTakeWritesAndFenceTheStray() {
+    void shouldPromoteNoNodeAndFenceTheStrayIfTwoNodesAcceptWrites() {
         // Given
         Topology topology = waitingFor(1);
         cluster.answers("r1", primary(topology.rule()));
@@ -177,7 +177,7 @@ class StreamingEngineTest {
     }
 
     @Test
-    void shouldGoOnWithAnOpenJournalBeforeAnythingElse() {
+    void shouldContinueAnOpenJournalBeforeAnythingElse() {
         // Given
         waitingFor(1);
         primaryDies();
@@ -211,7 +211,7 @@ class StreamingEngineTest {
     }
 
     @Test
-    void shouldGiveUpACandidateThatIsGoneWhereTheOthersAreEnough() {
+    void shouldAbandonAnUnreachableCandidateIfTheOtherNodesSuffice() {
         // Given
         waitingFor(2);
         primaryDies("r2");
@@ -230,7 +230,7 @@ class StreamingEngineTest {
     }
 
     @Test
-    void shouldWaitForACandidateThatIsGoneWhereTheOthersAreTooFew() {
+    void shouldWaitForAnUnreachableCandidateIfTheOtherNodesAreTooFew() {
         // Given
         waitingFor(2);
         primaryDies("r2", "r4");
@@ -250,7 +250,7 @@ class StreamingEngineTest {
      * of date.
      */
     @Test
-    void shouldBeginNothingOnceTheStoreHasLostData() {
+    void shouldBeginNothingOnceEtcdHasLostData() {
         // Given
         Topology topology = waitingFor(1);
         primaryDies();
@@ -270,7 +270,7 @@ class StreamingEngineTest {
     }
 
     @Test
-    void shouldNotGoOnWithAnOpenJournalOnceTheStoreHasLostData() {
+    void shouldNotContinueAnOpenJournalOnceEtcdHasLostData() {
         // Given
         waitingFor(1);
         primaryDies();
@@ -287,7 +287,7 @@ class StreamingEngineTest {
 
     /** The hold is pgbaton's own. An operator's hold would block a forced failover too. */
     @Test
-    void shouldFailOverAHeldClusterByOrderOnly() {
+    void shouldFailOverAHeldClusterOnlyOnRequest() {
         // Given
         Topology topology = waitingFor(1);
         primaryDies();

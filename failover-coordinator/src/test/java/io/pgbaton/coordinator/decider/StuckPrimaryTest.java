@@ -51,7 +51,7 @@ class StuckPrimaryTest {
     }
 
     @Test
-    void shouldHaveItsVotersDialAfreshAndNobodyElse() {
+    void shouldMakeOnlyItsVotersReconnect() {
         // When
         boolean convicted = convicted(3_000);
 
@@ -80,7 +80,7 @@ class StuckPrimaryTest {
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void shouldTakeTheVotersFromAPrimaryThatServesOnlyForAFailover(boolean replaceable) {
+    void shouldDisconnectTheVotersOfAServingPrimaryOnlyForAFailover(boolean replaceable) {
         // Given
         Judgement shut =
                 new Judgement(
@@ -104,7 +104,7 @@ class StuckPrimaryTest {
     }
 
     @Test
-    void shouldRefuseWhereTheVotersWouldNotDoAsTold() {
+    void shouldRefuseIfTheVotersDoNotComply() {
         // Given
         convicted(3_000);
         await().untilAsserted(() -> assertThat(dialled).hasSize(2));

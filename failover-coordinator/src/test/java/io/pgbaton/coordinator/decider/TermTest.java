@@ -63,7 +63,7 @@ class TermTest {
 
     /** The previous decider may have died after the seal and before publishing the topology. */
     @Test
-    void shouldTellTheSealedTopologyWhenItBegins() {
+    void shouldPublishTheSealedTopologyWhenItBegins() {
         // Given
         store.put(Key.topology("orders"), TOPOLOGY);
 

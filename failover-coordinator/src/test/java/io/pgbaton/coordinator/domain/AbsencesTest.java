@@ -17,7 +17,7 @@ class AbsencesTest {
     private final Absences absences = new Absences();
 
     @Test
-    void shouldNameWhoHasBeenAwayForLonger() {
+    void shouldListVotersAbsentLongerThanTheLimit() {
         // Given
         absences.saw(FOUR, VOTERS, Set.of("pg2"), at(0));
         absences.saw(FOUR, VOTERS, Set.of(), at(5));
@@ -30,7 +30,7 @@ class AbsencesTest {
     }
 
     @Test
-    void shouldNotNameAnybodyAtTheBoundItself() {
+    void shouldNotListAVoterExactlyAtTheLimit() {
         // Given
         absences.saw(FOUR, VOTERS, Set.of("pg2"), at(0));
 
@@ -42,7 +42,7 @@ class AbsencesTest {
     }
 
     @Test
-    void shouldCountAnewWhenItWasBackInBetween() {
+    void shouldRestartTheTimerIfTheVoterWasBackInBetween() {
         // Given
         absences.saw(FOUR, VOTERS, Set.of(), at(0));
         absences.saw(FOUR, VOTERS, Set.of("pg3"), at(6));
@@ -56,7 +56,7 @@ class AbsencesTest {
     }
 
     @Test
-    void shouldCountAnewInANewEpochAndForgetWhoIsNoVoter() {
+    void shouldRestartTheTimerInANewEpochAndForgetNonVoters() {
         // Given
         absences.saw(FOUR, VOTERS, Set.of(), at(0));
         absences.saw(FOUR.next(), VOTERS, Set.of(), at(9));

@@ -20,7 +20,7 @@ class AdviceNobodyTest {
      * not promotable.
      */
     @Test
-    void shouldTellThatNobodyWouldBePromoted() {
+    void shouldReportThatNoNodeWouldBePromoted() {
         // Given
         EvidenceBuilder seen =
                 new EvidenceBuilder()
@@ -38,7 +38,7 @@ class AdviceNobodyTest {
     }
 
     @Test
-    void shouldTellWhoWouldFollow() {
+    void shouldReportWhichNodesWouldFollow() {
         // Given
         EvidenceBuilder seen =
                 new EvidenceBuilder()
@@ -57,7 +57,7 @@ class AdviceNobodyTest {
 
     /** The WAL position of a node that is not a voter, or not a standby, is not compared. */
     @Test
-    void shouldLeaveOutWhoIsNoVoterOrNoStandby() {
+    void shouldIgnoreNodesThatAreNotVotersOrNotStandbys() {
         // Given
         EvidenceBuilder seen =
                 new EvidenceBuilder()

@@ -14,7 +14,7 @@ class AdviceTest {
             new EvidenceBuilder().refused("pg1", 9, 5000, "a", "b", "c");
 
     @Test
-    void shouldNameWhoWouldBePromotedAndWhoWouldFollow() {
+    void shouldNameTheNodeToPromoteAndItsFollowers() {
         // Given
         seen.state("pg2", NodeStates.alone("0/3000000"), "a")
                 .state("pg3", NodeStates.alone("0/3000080"), "a");
@@ -30,7 +30,7 @@ class AdviceTest {
     }
 
     @Test
-    void shouldTellThatAFailoverWouldBeRefused() {
+    void shouldReportThatAFailoverWouldBeRefused() {
         // Given
         seen.state("pg2", NodeStates.alone("0/3000000"), "a");
 

@@ -79,7 +79,7 @@ class CandidateChoicePropertyTest {
     }
 
     @Property
-    void shouldChooseNobodyBehindAnyRevokedVoter(@ForAll("situations") Situation situation) {
+    void shouldNeverChooseANodeBehindAnyRevokedVoter(@ForAll("situations") Situation situation) {
         // When
         CandidateChoice.Outcome outcome = situation.choose();
 
@@ -123,7 +123,7 @@ class CandidateChoicePropertyTest {
     }
 
     @Property
-    void shouldChooseOnlyWhoMayBePromoted(@ForAll("situations") Situation situation) {
+    void shouldChooseOnlyAPromotableNode(@ForAll("situations") Situation situation) {
         // When
         CandidateChoice.Outcome outcome = situation.choose();
 
@@ -136,7 +136,7 @@ class CandidateChoicePropertyTest {
     }
 
     @Property
-    void shouldMakeARuleThatCanBeKept(@ForAll("situations") Situation situation) {
+    void shouldBuildASatisfiableQuorumRule(@ForAll("situations") Situation situation) {
         // When
         CandidateChoice.Outcome outcome = situation.choose();
 

@@ -86,7 +86,7 @@ class CandidateChoiceTest {
                     ... for a non-voter            |                       | to pg4        | 1 of pg2 pg3           | pg2@20 pg3@20 pg4@99             | best-not-promotable: pg4 is not a voter
                     ... for one that is missing    |                       | to pg4        | 2 of pg2 pg3 pg4       | pg2@20 pg3@20                    | best-not-promotable: pg4 was not revoked, and may have acknowledged commits under the quorum rule of epoch 3, pg1, ANY 2 (pg2, pg3, pg4)
                     """)
-    void shouldChooseTheFurthestOrNobody(
+    void shouldChooseTheFurthestNodeOrNone(
             String why,
             @Nullable String cluster,
             @Nullable String order,
@@ -113,7 +113,7 @@ class CandidateChoiceTest {
     }
 
     @Test
-    void shouldForkWhereTheCandidatesLogEnds() {
+    void shouldForkAtTheEndOfTheCandidatesWal() {
         // Given
         Revoked later =
                 CandidateChoiceFixture.revoked(

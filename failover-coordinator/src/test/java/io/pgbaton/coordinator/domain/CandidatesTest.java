@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class CandidatesTest {
 
     @Test
-    void shouldNotComeToTheOneThatIsBehind() {
+    void shouldNotChooseANodeThatIsBehind() {
         // Given
         Candidates candidates = of(Map.of("pg2", at(1, "0/3000000"), "pg3", at(1, "0/3000001")));
 
@@ -25,7 +25,7 @@ class CandidatesTest {
     }
 
     @Test
-    void shouldPreferTheNewerTimelineToTheLongerLog() {
+    void shouldPreferTheNewerTimelineToTheLongerWal() {
         // Given
         Candidates candidates = of(Map.of("pg2", at(2, "0/1"), "pg3", at(1, "0/3000000")));
 
@@ -35,7 +35,7 @@ class CandidatesTest {
     }
 
     @Test
-    void shouldPreferWhoseLogIsKnown() {
+    void shouldPreferANodeWhoseWalPositionIsKnown() {
         // Given
         Candidates candidates = of(Map.of("pg2", at(1, null), "pg3", at(1, "0/1")));
 
@@ -47,7 +47,7 @@ class CandidatesTest {
     }
 
     @Test
-    void shouldHaveNobodyButTheOneThatWasAskedFor() {
+    void shouldConsiderOnlyTheRequestedNode() {
         // Given
         Candidates equals = of(Map.of("pg2", at(1, "0/9"), "pg3", at(1, "0/9")));
 

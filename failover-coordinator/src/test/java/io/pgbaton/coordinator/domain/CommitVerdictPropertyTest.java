@@ -96,7 +96,7 @@ class CommitVerdictPropertyTest {
     }
 
     @Property
-    void shouldCallStuckOnlyWhatHangsForAMajorityWhileTooFewVotersGetAnything(
+    void shouldReportStuckOnlyIfCommitsHangForAMajorityAndTooFewVotersReceiveWal(
             @ForAll("situations") Situation situation) {
         // When
         boolean stuck = stuck(situation.judged());
@@ -122,7 +122,7 @@ class CommitVerdictPropertyTest {
     }
 
     @Property
-    void shouldNotBeStuckByOneMoreCommit(
+    void shouldNotBecomeStuckBecauseOfOneMoreCommit(
             @ForAll("situations") Situation situation, @ForAll @IntRange(max = 2) int vantage) {
         // Given
         boolean before = stuck(situation.judged());
@@ -142,7 +142,7 @@ class CommitVerdictPropertyTest {
     }
 
     @Property
-    void shouldNotBeStuckByOneMoreVoterThatGetsSomething(
+    void shouldNotBecomeStuckBecauseOneMoreVoterReceivesWal(
             @ForAll("situations") Situation situation, @ForAll @IntRange(max = 3) int voter) {
         // Given
         boolean before = stuck(situation.judged());

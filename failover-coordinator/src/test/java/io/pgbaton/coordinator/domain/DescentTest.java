@@ -25,7 +25,7 @@ class DescentTest {
      * No rule needs to be dropped: R has every commit that was acknowledged under any of the rules.
      */
     @Test
-    void shouldAskForAllRulesWhereEnoughAreRevokedForAll() {
+    void shouldRequireAllRulesIfEnoughVotersAreRevokedForAll() {
         // When
         List<DurabilityRule> rules =
                 unsealed(given(4, OF_PG2)).rules(List.of(DESCENDANT, THE_CANDIDATE));
@@ -39,7 +39,7 @@ class DescentTest {
      * first one acknowledged.
      */
     @Test
-    void shouldNotAskForTheRulesOfEpochsBeforeTheOneThatItDescendsFrom() {
+    void shouldNotRequireTheRulesOfEpochsBeforeTheOneThatItDescendsFrom() {
         // Given
         DurabilityRule ofPg4 = Fixtures.rule(5, "pg4", 1, "pg5");
         Unsealed unsealed = unsealed(given(4, OF_PG2), given(5, ofPg4));
@@ -55,7 +55,7 @@ class DescentTest {
      * pg5 followed the candidate pg2, but is not a voter. pg3 is a voter, and did not follow it.
      */
     @Test
-    void shouldNotTakeTheMarkerOfANodeWithoutAVoteForDescent() {
+    void shouldNotTreatANonVotersMarkerAsProofOfDescent() {
         // Given
         Revoked noVoter = at("pg5", 4, "pg2", 2);
 
@@ -68,7 +68,7 @@ class DescentTest {
 
     /** pg2 was also the primary of epoch 2, and pg3 has been down since then. */
     @Test
-    void shouldNotTakeTheMarkerOfAnEarlierPrimacyOfTheCandidateForDescent() {
+    void shouldNotTreatTheCandidatesMarkerFromAnEarlierEpochAsProofOfDescent() {
         // Given
         Revoked away = at("pg3", 2, "pg2", 1);
 

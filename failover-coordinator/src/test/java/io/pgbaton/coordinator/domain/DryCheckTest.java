@@ -69,7 +69,7 @@ class DryCheckTest {
     }
 
     @Test
-    void shouldMissOneOfThreeWhenTwoMustAcknowledge() {
+    void shouldTolerateOneUnreachableVoterOfThreeWhenTwoMustAcknowledge() {
         // Given
         List<DurabilityRule> rules = List.of(Fixtures.rule(3, "pg1", 2, "pg2", "pg3", "pg4"));
         EvidenceBuilder seen = new EvidenceBuilder().cutOff("pg2", "pg3");
@@ -82,7 +82,7 @@ class DryCheckTest {
     }
 
     @Test
-    void shouldNotMissOneOfThreeWhenOneAcknowledges() {
+    void shouldNotTolerateOneUnreachableVoterOfThreeWhenOneAcknowledges() {
         // Given
         List<DurabilityRule> rules = List.of(Fixtures.rule(3, "pg1", 1, "pg2", "pg3", "pg4"));
         EvidenceBuilder seen = new EvidenceBuilder().cutOff("pg2", "pg3");
@@ -113,7 +113,7 @@ class DryCheckTest {
     }
 
     @Test
-    void shouldObjectWhenNobodyMayBePromoted() {
+    void shouldObjectWhenNoNodeMayBePromoted() {
         // Given
         ClusterSpec spec = Fixtures.specNeverPromoting(3, "pg2", "pg3");
         EvidenceBuilder seen = new EvidenceBuilder().cutOff("pg2", "pg3");
@@ -158,7 +158,7 @@ class DryCheckTest {
 
     /** {@code failover.region: same} restricts only automatic failovers. */
     @Test
-    void shouldObjectForAutomationAloneWhereNobodyIsAtHome() {
+    void shouldObjectOnlyToAutomaticFailoverIfNoCandidateIsInTheSameRegion() {
         // Given
         ClusterSpec spec =
                 FailoverSpecs.with(

@@ -71,12 +71,12 @@ class EligibilityTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void shouldTellWhatSpeaksAgainstANode(Eligibility eligibility, String told) {
+    void shouldReportWhyANodeIsIneligible(Eligibility eligibility, String told) {
         assertThat(eligibility.objection()).hasValueSatisfying(o -> assertThat(o).startsWith(told));
     }
 
     @Test
-    void shouldObjectToNobodyWithoutAReason() {
+    void shouldNotObjectToAnEligibleNode() {
         assertThat(file("pg2").after("pg1").insteadOf(null).votes(PG2_ALONE).seen(SEEN).objection())
                 .isEmpty();
         assertThat(Eligibility.member("pg2", true, true, Set.of("pg2")).objection()).isEmpty();
@@ -88,7 +88,7 @@ class EligibilityTest {
      * timelines are not comparable.
      */
     @Test
-    void shouldTellByWhatANodeIsBehind() {
+    void shouldReportHowANodeIsBehind() {
         assertThat(behind(CandidateChoiceFixture.position(3, 1, 1000)))
                 .isEqualTo("is behind pg4: 0/3E8 < 0/3E9");
         assertThat(behind(CandidateChoiceFixture.position(3, 0, 9000)))

@@ -24,7 +24,7 @@ class EnoughRevokedTest {
     private static final List<Set<String>> SETS = subsets();
 
     @Test
-    void I3_shouldMeetEverySetThatMayHaveAcknowledgedUnderTheRuleInForceOrAPendingOne() {
+    void I3_shouldOverlapEverySetThatMayHaveAcknowledgedUnderTheCurrentOrPendingRule() {
         for (DurabilityRule inForce : rules(3, "pg1")) {
             for (DurabilityRule pending : rules(3, "pg1")) {
                 // Given
@@ -40,7 +40,7 @@ class EnoughRevokedTest {
     }
 
     @Test
-    void I3_shouldMeetEverySetThatMayHaveAcknowledgedUnderAnUnsealedRule() {
+    void I3_shouldOverlapEverySetThatMayHaveAcknowledgedUnderAnUnsealedRule() {
         for (DurabilityRule inForce : rules(3, "pg1")) {
             for (DurabilityRule unsealed : rules(4, "pg2")) {
                 // Given
@@ -63,7 +63,7 @@ class EnoughRevokedTest {
     }
 
     @Test
-    void I3_shouldLetAnyTwoRecoveriesMeet() {
+    void I3_shouldMakeAnyTwoRecoveriesOverlap() {
         for (DurabilityRule rule : rules(3, "pg1")) {
             // When
             List<Set<String>> enough =

@@ -25,7 +25,7 @@ class EvidenceBookTest {
     private final TwoClocks clocks = new TwoClocks();
 
     @Test
-    void shouldAgeWithTheHeldClock() {
+    void shouldAgeObservationsOnTheCoordinatorsClock() {
         // Given
         clocks.settled("a");
         clocks.arrives("a", "pg1", 2000, 2000);
@@ -45,7 +45,7 @@ class EvidenceBookTest {
     }
 
     @Property
-    void shouldNotMindHowFarTheClocksAreApart(
+    void shouldIgnoreTheOffsetBetweenTheClocks(
             @ForAll @LongRange(min = -1_000_000_000L, max = 1_000_000_000L) long apartMillis) {
         // Given
         EvidenceBook other = new EvidenceBook();
@@ -62,7 +62,7 @@ class EvidenceBookTest {
     }
 
     @Test
-    void shouldTakeALateArrivalAfterAnOutageForAsOldAsItIs() {
+    void shouldGiveALateArrivalAfterAnOutageItsTrueAge() {
         // Given
         clocks.settled("a");
         clocks.arrives("a", "pg1", 2000, 12_000);
@@ -76,7 +76,7 @@ class EvidenceBookTest {
 
     /** An observation that is fetched repeatedly from a hanging monitor still ages. */
     @Test
-    void shouldAgeAnObservationThatIsToldAgain() {
+    void shouldAgeAnObservationThatIsReportedAgain() {
         // Given
         clocks.settled("a");
         clocks.arrives("a", "pg1", 2000, 2000);
@@ -106,7 +106,7 @@ class EvidenceBookTest {
 
     @ParameterizedTest
     @CsvSource({"3500, false", "3501, true"})
-    void shouldTakeAnOlderTimeStampOnceTheKnownOneIsStale(long arrival, boolean taken) {
+    void shouldAcceptAnOlderTimestampOnceTheKnownOneIsStale(long arrival, boolean taken) {
         // Given
         clocks.settled("a");
         clocks.arrives("a", "pg1", 2500, 2500);

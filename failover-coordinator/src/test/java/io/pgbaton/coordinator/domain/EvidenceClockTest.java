@@ -18,7 +18,7 @@ class EvidenceClockTest {
     /** A slightly shorter delay is jitter, not a backlog that is catching up. */
     @ParameterizedTest
     @CsvSource({"500, true", "501, false"})
-    void shouldSettleAnewOnlyAfterALeap(long quicker, boolean trusted) {
+    void shouldSettleAgainOnlyAfterAClockJump(long quicker, boolean trusted) {
         // Given
         clocks.settled("a");
         clocks.arrives("a", "pg1", 2000 + quicker, 2000);
@@ -32,7 +32,7 @@ class EvidenceClockTest {
 
     /** The monitor's clock runs fast by a realistic 500 ppm. */
     @Test
-    void shouldNotTakeADriftForALeap() {
+    void shouldNotMistakeDriftForAClockJump() {
         // Given
         boolean[] trusted = {true};
 
@@ -48,7 +48,7 @@ class EvidenceClockTest {
 
     /** The monitor's clock runs slow by 100 ppm, for two hours. */
     @Test
-    void shouldNotTakeADriftForALag() {
+    void shouldNotMistakeDriftForLag() {
         // Given
         boolean[] trusted = {true};
 
@@ -63,7 +63,7 @@ class EvidenceClockTest {
     }
 
     @Test
-    void shouldTakeAVantageWhoseClockWasSetBackForStale() {
+    void shouldTreatAVantageAsStaleIfItsClockWasSetBack() {
         // Given
         clocks.settled("a");
         for (long at = 2000; at <= 30_000; at += 250) {
@@ -78,7 +78,7 @@ class EvidenceClockTest {
     }
 
     @Test
-    void shouldTakeAVantageWhoseClockWasSetForwardForStaleOnlyUntilItSettles() {
+    void shouldTreatAVantageWhoseClockWasSetForwardAsStaleOnlyUntilItSettles() {
         // Given
         clocks.settled("a");
         for (long at = 2000; at < 3000; at += 250) {
@@ -94,7 +94,7 @@ class EvidenceClockTest {
     }
 
     @Test
-    void shouldTrustAClockThatWasSetBackOnceItWasAsked() {
+    void shouldTrustAClockThatWasSetBackOnceItWasPolled() {
         // Given
         clocks.settled("a");
         clocks.arrives("a", "pg1", -7000, 3000);

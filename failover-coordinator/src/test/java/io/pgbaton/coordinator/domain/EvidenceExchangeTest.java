@@ -26,7 +26,7 @@ class EvidenceExchangeTest {
      * newest observation is from 4500.
      */
     @Test
-    void shouldTakeAnAnswerForAsOldAsItMayBe() {
+    void shouldAssumeTheMaximumPossibleAgeForAResponse() {
         // When
         clocks.book.exchanged("a", WALL.plusMillis(4700), nanos(5000), nanos(5040));
         clocks.arrives("a", "pg1", 4500, 5040);
@@ -40,7 +40,7 @@ class EvidenceExchangeTest {
 
     /** The clock offset was first estimated from a feed that was delayed from the start. */
     @Test
-    void shouldTellByAnAnswerThatTheFeedIsLate() {
+    void shouldDetectFromAResponseThatTheFeedIsLate() {
         // Given
         for (long at = 0; at <= 3000; at += 250) {
             clocks.arrives("a", "pg1", at - 90_000, at);
@@ -55,7 +55,7 @@ class EvidenceExchangeTest {
     }
 
     @Property
-    void shouldNeverTakeAnObservationForYoungerThanItIsOnceAsked(
+    void shouldNeverUnderestimateAnObservationsAgeOncePolled(
             @ForAll @LongRange(min = -1_000_000, max = 1_000_000) long apart,
             @ForAll @LongRange(max = 500) long there,
             @ForAll @LongRange(max = 500) long back,

@@ -12,7 +12,7 @@ class EvidenceSightingTest {
     private final TwoClocks clocks = new TwoClocks();
 
     @Test
-    void shouldBeAgedToTheInstantThatIsAskedFor() {
+    void shouldBeAgedToTheRequestedInstant() {
         // Given
         clocks.settled("a");
         clocks.arrives("a", "pg1", 2000, 2000);
@@ -29,7 +29,7 @@ class EvidenceSightingTest {
     }
 
     @Test
-    void shouldBeNoneOfAnotherNodeOrVantage() {
+    void shouldNotExistForAnotherNodeOrVantage() {
         // Given
         clocks.settled("a");
 
@@ -40,7 +40,7 @@ class EvidenceSightingTest {
 
     /** An older version of the monitor does not report how long it has missed the node. */
     @Test
-    void shouldTakeTheRunOfOneOutcomeForTheTimeMissedWhereNoneIsTold() {
+    void shouldUseTheOutcomesDurationIfNoMissedTimeIsReported() {
         // Given
         Evidence evidence =
                 new EvidenceBuilder().refused("pg1", 9, 700, "a").answered("pg1", "b").evidence();
@@ -52,7 +52,7 @@ class EvidenceSightingTest {
 
     /** An observation that is exactly as old as the cutoff counts as made after it. */
     @Test
-    void shouldKeepWhatIsAsOldAsTheMoment() {
+    void shouldKeepAnObservationExactlyAsOldAsTheCutoff() {
         // Given
         Duration age = Duration.ofMillis(300);
         Evidence evidence = new EvidenceBuilder().answered("pg1", "a").aged("pg1", age).evidence();

@@ -15,7 +15,7 @@ class EvidenceTest {
      * moment ago.
      */
     @Test
-    void shouldForgetWhatWasSeenOfANodeBeforeAMoment() {
+    void shouldDiscardObservationsOfANodeFromBeforeACutoff() {
         // Given
         Evidence evidence =
                 new EvidenceBuilder()
@@ -35,7 +35,7 @@ class EvidenceTest {
     }
 
     @Test
-    void shouldTellTheNewestFreshStateOfANode() {
+    void shouldReturnTheNewestFreshStateOfANode() {
         // Given
         Evidence evidence =
                 new EvidenceBuilder()
@@ -53,7 +53,7 @@ class EvidenceTest {
     }
 
     @Test
-    void shouldTellNoStateOfANodeThatDidNotTellOne() {
+    void shouldReturnNoStateForANodeThatReportedNone() {
         // Given
         EvidenceBuilder seen =
                 new EvidenceBuilder().outcome("pg2", ProbeOutcome.ANSWERED, 1, 0, "a");

@@ -19,7 +19,7 @@ class EvidenceTrustTest {
 
     @ParameterizedTest
     @CsvSource({"999, false", "1000, true"})
-    void shouldNotTrustAVantageThatItHearsForTheFirstTime(long after, boolean fresh) {
+    void shouldNotTrustAVantageOnItsFirstReport(long after, boolean fresh) {
         // Given
         clocks.arrives("a", "pg1", 0, 0);
         clocks.arrives("a", "pg1", after, after);
@@ -88,7 +88,7 @@ class EvidenceTrustTest {
 
     @ParameterizedTest
     @ValueSource(longs = {31, 61, 3600})
-    void shouldTakeALateArrivalForStaleHoweverLongTheOutageWas(long seconds) {
+    void shouldTreatALateArrivalAsStaleHoweverLongTheOutageWas(long seconds) {
         // Given
         clocks.settled("a");
         long now = seconds * 1000;
@@ -103,7 +103,7 @@ class EvidenceTrustTest {
     }
 
     @Test
-    void shouldTrustAgainWhatComesAsQuicklyAsBefore() {
+    void shouldTrustObservationsAgainOnceTheyArriveAsQuicklyAsBefore() {
         // Given
         clocks.settled("a");
         clocks.arrives("a", "pg1", 2000, 12_000);
@@ -121,7 +121,7 @@ class EvidenceTrustTest {
      * behind.
      */
     @Test
-    void shouldNeverTakeAFeedForFreshThatLagsSteadily() {
+    void shouldNeverTreatASteadilyLaggingFeedAsFresh() {
         // Given
         clocks.settled("a");
         boolean[] trusted = new boolean[1];

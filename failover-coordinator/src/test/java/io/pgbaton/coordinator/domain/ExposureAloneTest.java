@@ -29,7 +29,7 @@ class ExposureAloneTest {
     @EnumSource(
             value = ProbeOutcome.class,
             names = {"ANSWERED", "REJECTED"})
-    void shouldObjectWhereAVantageReachesThePrimary(ProbeOutcome outcome) {
+    void shouldObjectIfAVantageReachesThePrimary(ProbeOutcome outcome) {
         // Given
         seen.outcome("pg1", outcome, 9, 9000, "c");
 
@@ -52,7 +52,7 @@ class ExposureAloneTest {
 
     /** A primary that is starting up is about to accept commits without any standby. */
     @Test
-    void shouldObjectWhereAVantageIsToldThatItStartsUp() {
+    void shouldObjectIfAVantageSeesThePrimaryStartingUp() {
         // Given
         seen.outcome("pg1", ProbeOutcome.RESTARTING, 3, 700, "c");
 
@@ -64,7 +64,7 @@ class ExposureAloneTest {
     @EnumSource(
             value = ProbeOutcome.class,
             names = {"REFUSED", "SILENT", "RESTARTING"})
-    void shouldNotObjectWhereNobodyReachesIt(ProbeOutcome outcome) {
+    void shouldNotObjectIfNoVantageReachesThePrimary(ProbeOutcome outcome) {
         // Given
         seen.outcome("pg1", outcome, 9, 9000, "c");
 
@@ -74,7 +74,7 @@ class ExposureAloneTest {
 
     /** A stale response from before the primary died is not a sign of life. */
     @Test
-    void shouldNotObjectOnAccountOfAnAnswerOfBefore() {
+    void shouldNotObjectBecauseOfAStaleResponse() {
         // Given
         seen.answered("pg1", "c").aged("pg1", Duration.ofMillis(1001));
 

@@ -27,7 +27,7 @@ class ExposureBoundsTest {
     /** {@code failover.maxLagBytes} is 1 MiB in the fixtures' cluster file. */
     @ParameterizedTest
     @CsvSource({"0/3100000, true", "0/3100001, false"})
-    void shouldAllowJustWhatTheFileAllows(String written, boolean allowed) {
+    void shouldAllowExactlyTheLagThatTheClusterFileAllows(String written, boolean allowed) {
         // Given
         exposure.saw(
                 topology,
@@ -52,7 +52,7 @@ class ExposureBoundsTest {
     }
 
     @Test
-    void shouldNotBelieveAPrimaryThatIsAStandby() {
+    void shouldIgnoreThePositionOfAPrimaryThatRunsAsAStandby() {
         // Given
         NodeState standby = state(true, "0/10", null, null);
         exposure.saw(topology, new EvidenceBuilder().state("pg1", standby, "a").evidence());
@@ -79,7 +79,7 @@ class ExposureBoundsTest {
     }
 
     @Test
-    void shouldNotCountThePrimaryItselfNorWhoIsNoStandby() {
+    void shouldCountNeitherThePrimaryNorOtherNonStandbys() {
         // Given
         exposure.saw(
                 topology,

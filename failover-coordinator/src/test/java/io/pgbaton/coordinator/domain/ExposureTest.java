@@ -32,7 +32,7 @@ class ExposureTest {
     private final Exposure exposure = new Exposure();
 
     @Test
-    void shouldNotObjectWhereCommitsWaitForAStandby() {
+    void shouldNotObjectIfCommitsWaitForAStandby() {
         // Given
         List<DurabilityRule> rules = List.of(Fixtures.rule(3, "pg1", 1, "pg2"));
 
@@ -45,7 +45,7 @@ class ExposureTest {
     }
 
     @Test
-    void shouldNotObjectWhereAStandbyIsNearEnough() {
+    void shouldNotObjectIfAStandbyIsWithinTheLagLimit() {
         // Given
         exposure.saw(topology, primary(WRITTEN));
 
@@ -57,7 +57,7 @@ class ExposureTest {
     }
 
     @Test
-    void shouldObjectWhereNoStandbyIsNearEnough() {
+    void shouldObjectIfNoStandbyIsWithinTheLagLimit() {
         // Given
         exposure.saw(topology, primary(FAR));
 
@@ -75,7 +75,7 @@ class ExposureTest {
     }
 
     @Test
-    void shouldObjectWhereThePrimaryWasNotSeenInThisEpoch() {
+    void shouldObjectIfThePrimaryWasNotSeenInThisEpoch() {
         // Given
         exposure.saw(topology, primary(WRITTEN));
         exposure.saw(Fixtures.topology(Fixtures.rule(4, "pg1", 0, "pg2")), new Evidence(Map.of()));
@@ -91,7 +91,7 @@ class ExposureTest {
      * A silent primary may only be cut off, and may keep acknowledging commits without any standby.
      */
     @Test
-    void shouldObjectWhereThePrimaryIsOnlySilent() {
+    void shouldObjectIfThePrimaryIsOnlySilent() {
         // Given
         exposure.saw(topology, primary(WRITTEN));
 

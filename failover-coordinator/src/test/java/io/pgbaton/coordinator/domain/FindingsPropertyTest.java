@@ -186,7 +186,7 @@ class FindingsPropertyTest {
     }
 
     @Property
-    void shouldFindEveryPartThatIsMissing(@ForAll("situations") Situation situation) {
+    void shouldFindEveryMissingComponent(@ForAll("situations") Situation situation) {
         // Given
         Set<String> silent = new TreeSet<>(VANTAGES);
         silent.removeAll(situation.monitors);

@@ -26,7 +26,7 @@ class FindingsTest {
     private final EvidenceBuilder seen = new EvidenceBuilder();
 
     @Test
-    void shouldSayWhomWritesWaitForAndWhatToStart() {
+    void shouldReportWhichStandbysWritesWaitForAndWhatToStart() {
         // Given
         seen.answered("pg1", ALL).heartbeats("pg1", HeartbeatOutcome.UNANSWERED, 9000, ALL);
         seen.refused("pg2", 9, 9000, ALL).silent("pg3", 9000, ALL);
@@ -43,7 +43,7 @@ class FindingsTest {
     }
 
     @Test
-    void shouldSayWhyTheServerTakesNoWrites() {
+    void shouldReportWhyTheServerAcceptsNoWrites() {
         // Given
         seen.answered("pg1", ALL).streaming("pg2", "pg3");
         for (String vantage : ALL) {
@@ -68,7 +68,7 @@ class FindingsTest {
                 "no pg_hba.conf entry for user \"pgbaton_monitor\" (28000)",
                 "relation \"pgbaton.heartbeat\" does not exist (42P01)"
             })
-    void shouldNotCallWritesStoppedWhereOnlyPgbatonsRoleIsRefused(String refused) {
+    void shouldNotReportWritesStoppedIfOnlyPgbatonsRoleIsRefused(String refused) {
         // Given
         seen.answered("pg1", ALL).streaming("pg2", "pg3");
         for (String vantage : ALL) {
@@ -94,7 +94,7 @@ class FindingsTest {
 
     /** The primary is running, and connected clients may still be able to write. */
     @Test
-    void shouldNotKnowOfWritesWhereTheHealthMonitorsAreKeptOut() {
+    void shouldReportWritesAsUnknownIfTheHealthMonitorsCannotLogIn() {
         // Given
         seen.outcome("pg1", ProbeOutcome.REJECTED, 9, 9000, ALL).streaming("pg2", "pg3");
 
@@ -112,7 +112,7 @@ class FindingsTest {
      * accepts no writes.
      */
     @Test
-    void shouldNotCallAStandbyLateWhileNothingIsWritten() {
+    void shouldNotReportAStandbyAsLaggingWhileNothingIsWritten() {
         // Given
         seen.answered("pg1", ALL).state("pg2", EvidenceBuilder.late(50), ALL).streaming("pg3");
         seen.heartbeats("pg1", HeartbeatOutcome.COMMITTED, 9000, ALL);
@@ -141,7 +141,7 @@ class FindingsTest {
     }
 
     @Test
-    void shouldSayThatNoFailoverBeginsWhereTooFewMonitorsAreLeft() {
+    void shouldReportThatNoFailoverCanStartIfTooFewMonitorsAreLeft() {
         // Given
         seen.answered("pg1", "a").heartbeats("pg1", HeartbeatOutcome.COMMITTED, 9000, "a");
         Parts parts =
@@ -177,7 +177,7 @@ class FindingsTest {
     }
 
     @Test
-    void shouldFindAVantageThatCannotLookIntoALivingNode() {
+    void shouldFindAVantageThatCannotProbeARunningNode() {
         // Given
         seen.answered("pg1", "a", "b").silent("pg1", 9000, "c");
         seen.heartbeats("pg1", HeartbeatOutcome.COMMITTED, 9000, "a", "b").streaming("pg2", "pg3");

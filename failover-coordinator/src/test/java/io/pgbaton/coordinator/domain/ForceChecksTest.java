@@ -42,7 +42,7 @@ class ForceChecksTest {
      * In a dry run the operator has not accepted anything yet, so the check "accepted" is absent.
      */
     @Test
-    void shouldTellWhatWasFound() {
+    void shouldReportTheResultOfEachCheck() {
         // When
         FailoverReport report = report();
 
@@ -62,7 +62,7 @@ class ForceChecksTest {
     }
 
     @Test
-    void shouldTellWhoAcceptedWhatIsMissing() {
+    void shouldReportWhoAcceptedTheMissingVoters() {
         // Given
         seen.silent("pg3", 5000, "a");
         order = order.accepting("2", List.of("pg3"), Fixtures.NOW);
@@ -78,7 +78,7 @@ class ForceChecksTest {
     }
 
     @Test
-    void shouldTellOnWhoseWordASilentPrimaryIsOff() {
+    void shouldReportWhoDeclaredASilentPrimaryDown() {
         // Given
         seen.silent("pg1", 9000, "a", "b", "c").silent("pg3", 5000, "a");
         order = FailoverRequest.look("1", "ann", "it burns", null, true, Fixtures.NOW);
@@ -93,7 +93,7 @@ class ForceChecksTest {
     }
 
     @Test
-    void shouldNotAskWhetherAStandbyIsDown() {
+    void shouldNotCheckWhetherAStandbyIsDown() {
         // Given
         seen.state("pg1", NodeStates.alone("0/3000000"), "a").silent("pg3", 5000, "a");
 
@@ -102,7 +102,7 @@ class ForceChecksTest {
     }
 
     @Test
-    void shouldTellWhoseHoldIsPassedOver() {
+    void shouldReportWhoseHoldIsOverridden() {
         // Given
         hold = new Hold(Hold.Kind.AFTER_FAILOVER, "pgbaton", "failed over", Fixtures.NOW, null);
 
@@ -111,7 +111,7 @@ class ForceChecksTest {
     }
 
     @Test
-    void shouldGoOnWithAnEpochInWhichNobodyWasChosen() {
+    void shouldContinueAnEpochWithoutAChosenCandidate() {
         // Given
         open = begun();
 
@@ -121,7 +121,7 @@ class ForceChecksTest {
     }
 
     @Test
-    void shouldGiveUpAnEpochInWhichTheOldPrimaryIsTakenBack() {
+    void shouldAbandonAnEpochThatReadoptsTheOldPrimary() {
         // Given
         open = begun().in(RecoveryPhase.READOPTING);
 
@@ -135,7 +135,7 @@ class ForceChecksTest {
      * voters are reachable.
      */
     @Test
-    void shouldAskWhetherTheChosenOneIsDownThoughNobodyIsMissing() {
+    void shouldCheckWhetherTheCandidateIsDownEvenIfNoVoterIsMissing() {
         // Given
         seen.silent("pg4", 9000, "a", "b", "c");
         open = chosen("pg4");
@@ -150,7 +150,7 @@ class ForceChecksTest {
 
     /** A switchover is the right advice for a healthy primary, but not while a journal is open. */
     @Test
-    void shouldPointToTheSwitchoverOnlyWhereNothingIsOpen() {
+    void shouldSuggestASwitchoverOnlyIfNoJournalIsOpen() {
         // Given
         seen.answered("pg1", "a", "b", "c");
         open = begun();
@@ -161,7 +161,7 @@ class ForceChecksTest {
     }
 
     @Test
-    void shouldSayWhatSpeaksAgainstTheNodeThatWasAskedFor() {
+    void shouldReportWhyTheRequestedNodeIsIneligible() {
         // Given
         seen.state("pg3", NodeStates.alone("0/3000001"), "a");
         order = FailoverRequest.look("1", "ann", "it burns", "pg2", false, Fixtures.NOW);
@@ -176,7 +176,7 @@ class ForceChecksTest {
      * positions are.
      */
     @Test
-    void shouldCompareWithANonVoterOnlyWhereAVoterIsMissing() {
+    void shouldCompareWithANonVoterOnlyIfAVoterIsMissing() {
         // Given
         seen.state("pg4", NodeStates.alone("0/9000000"), "a");
 

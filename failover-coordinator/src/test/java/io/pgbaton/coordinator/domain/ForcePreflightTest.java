@@ -43,7 +43,7 @@ class ForcePreflightTest {
     private List<String> accepted = List.of("pg3");
 
     @Test
-    void shouldTellWhoIsMissingAndThatTheLossIsUnknown() {
+    void shouldReportTheMissingVotersAndThatTheDataLossIsUnknown() {
         // Given
         last.put("pg1", answered(NodeStates.primary("0/3000100"), 12));
         last.put("pg3", answered(NodeStates.alone("0/3000080"), 45));
@@ -65,7 +65,7 @@ class ForcePreflightTest {
     }
 
     @Test
-    void shouldTellThatNothingIsLostWhereEnoughAreReachable() {
+    void shouldReportNoDataLossIfEnoughVotersAreReachable() {
         // Given
         seen.state("pg3", NodeStates.alone("0/3000080"), "a", "b", "c");
         accepted = List.of();
@@ -81,7 +81,7 @@ class ForcePreflightTest {
     }
 
     @Test
-    void shouldPointToTheSwitchoverWhereThePrimaryIsHealthy() {
+    void shouldSuggestASwitchoverIfThePrimaryIsHealthy() {
         // Given
         seen.answered("pg1", "a", "b", "c");
 
@@ -91,7 +91,7 @@ class ForcePreflightTest {
 
     /** The old primary could keep committing with pg3, and there would be two primaries. */
     @Test
-    void shouldRefuseWhileThePrimaryLivesAndAVoterIsMissing() {
+    void shouldRefuseWhileThePrimaryIsAliveAndAVoterIsMissing() {
         // Given
         seen.restarting("pg1", 9000, "c");
         fenced = true;
@@ -112,7 +112,7 @@ class ForcePreflightTest {
     }
 
     @Test
-    void shouldTakeSilenceForDeathOnSomebodysWordOnly() {
+    void shouldTreatASilentNodeAsDownOnlyIfAnOperatorConfirmsIt() {
         // Given
         seen.silent("pg1", 9000, "a", "b", "c");
 
@@ -127,7 +127,7 @@ class ForcePreflightTest {
     }
 
     @Test
-    void shouldNotAskForDeathWhereEnoughVotersProveIt() {
+    void shouldNotRequireThePrimaryToBeDownIfEnoughVotersAreReachable() {
         // Given
         seen.silent("pg1", 9000, "a", "b", "c")
                 .state("pg3", NodeStates.alone("0/3000000"), "a", "b", "c");
@@ -137,7 +137,7 @@ class ForcePreflightTest {
     }
 
     @Test
-    void shouldRefuseWhatWentMissingSinceItWasShown() {
+    void shouldRefuseIfAVoterBecameUnreachableSinceTheReportWasShown() {
         // Given
         accepted = List.of();
 
@@ -146,7 +146,7 @@ class ForcePreflightTest {
     }
 
     @Test
-    void shouldRefuseTheWantedNodeWhereAnotherHasMore() {
+    void shouldRefuseTheRequestedNodeIfAnotherHasMoreWal() {
         // Given
         seen.state("pg3", NodeStates.alone("0/3000080"), "a", "b", "c");
 
@@ -161,7 +161,7 @@ class ForcePreflightTest {
     }
 
     @Test
-    void shouldLeaveAPersonsHoldToThatPerson() {
+    void shouldNotOverrideAnOperatorsHold() {
         // Given
         hold = new Hold(Hold.Kind.OPERATOR, "bob", "we move the racks", Fixtures.NOW, null);
 
@@ -185,7 +185,7 @@ class ForcePreflightTest {
     }
 
     @Test
-    void shouldAskWhetherTheChosenOneIsDownAsWell() {
+    void shouldCheckWhetherTheCandidateIsDownToo() {
         // Given
         open = chosen("pg2");
         seen.silent("pg2", 5000, "a", "b", "c")
@@ -206,7 +206,7 @@ class ForcePreflightTest {
     }
 
     @Test
-    void shouldFindNobodyWhereNobodyAnswers() {
+    void shouldFindNoCandidateIfNoNodeResponds() {
         // Given
         seen.silent("pg2", 5000, "a", "b", "c");
         accepted = List.of("pg2", "pg3");

@@ -16,7 +16,7 @@ class ForecastReadinessTest {
     private static final Succession EITHER = new Succession.Of(List.of("pg2", "pg3"));
 
     @Test
-    void shouldPromiseNoFailoverWhileOneCandidateIsNotReady() {
+    void shouldPredictNoFailoverWhileOneCandidateIsNotReady() {
         // Given
         Readiness readiness =
                 new Readiness(
@@ -39,7 +39,7 @@ class ForecastReadinessTest {
     }
 
     @Test
-    void shouldSayThatALoginIsUntested() {
+    void shouldReportThatALoginIsUntested() {
         // Given
         ReplicationLogins logins =
                 new ReplicationLogins(

@@ -149,7 +149,7 @@ class JudgePropertyTest {
     }
 
     @Property
-    void shouldNotBeBroughtToConvictByOneMoreVouchingVoter(
+    void shouldNotConvictBecauseOfOneMoreVouchingVoter(
             @ForAll("situations") Situation situation,
             @ForAll @net.jqwik.api.constraints.IntRange(max = 4) int i) {
         // Given
@@ -168,7 +168,7 @@ class JudgePropertyTest {
     }
 
     @Property
-    void shouldNotBeBroughtToConvictByOneMoreAnsweringVantage(
+    void shouldNotConvictBecauseOfOneMoreAnsweringVantage(
             @ForAll("situations") Situation situation, @ForAll("vantages") String vantage) {
         // Given
         boolean before = situation.convicts(situation.sights());
@@ -208,7 +208,7 @@ class JudgePropertyTest {
     }
 
     @Property
-    void shouldNeverConvictWhileTwoNodesTakeWrites(@ForAll("situations") Situation situation) {
+    void shouldNeverConvictWhileTwoNodesAcceptWrites(@ForAll("situations") Situation situation) {
         // Given
         EvidenceBuilder sights = situation.sights();
         sights.put(

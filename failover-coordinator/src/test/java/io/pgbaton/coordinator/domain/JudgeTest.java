@@ -167,7 +167,7 @@ class JudgeTest {
                     two, and not the primary        | abc=silent/100                                | pg2=writes/1 pg3=writes/1                       |                        | split-brain: several nodes accept writes at the same time: [pg2, pg3]
                     one, and the primary is dead    | abc=refused*2/100                             | pg2=cut pg3=writes/1                            |                        | dead: connection refused twice at vantages [a, b, c], voters disconnected: [pg2, pg3]
                     """)
-    void shouldJudgeByWhatIsSeen(
+    void shouldDeriveTheVerdictFromTheObservations(
             String why,
             @Nullable String primary,
             @Nullable String others,
@@ -186,7 +186,7 @@ class JudgeTest {
     }
 
     @Test
-    void shouldListWhatEachOneSaid() {
+    void shouldListWhatEachVantageAndStandbyReported() {
         // Given
         EvidenceBuilder seen = new EvidenceBuilder();
         List.of("a=answered,hangs/3400", "b=missed:REFUSED/1700", "c=refused*2/100")
@@ -215,7 +215,7 @@ class JudgeTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 3"})
-    void shouldNeedAMajorityOfThoseNamed(int vantages, int majority) {
+    void shouldNeedAMajorityOfTheNamedVantages(int vantages, int majority) {
         // Given
         List<String> named = IntStream.range(0, vantages).mapToObj(i -> "v" + i).toList();
         ClusterSpec spec = Fixtures.spec(FOUR.nodes(), named);

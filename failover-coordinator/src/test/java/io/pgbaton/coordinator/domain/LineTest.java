@@ -34,7 +34,7 @@ class LineTest {
 
     @ParameterizedTest
     @CsvSource({"2000, true", "1500, true", "2001, false"})
-    void shouldHoldWhoFollowedUpToTheFork(long end, boolean holds) {
+    void shouldContainAStandbyThatFollowedUpToTheFork(long end, boolean holds) {
         // Given
         Position log = new Position(SECOND, TWO, new Lsn(end));
 
@@ -48,7 +48,7 @@ class LineTest {
     /** The standby was down during the second epoch, so its WAL is a prefix of the history. */
     @ParameterizedTest
     @CsvSource({"900, true", "1000, true", "1001, false"})
-    void shouldHoldWhoStoppedBeforeAnEarlierFork(long end, boolean holds) {
+    void shouldContainAStandbyThatStoppedBeforeAnEarlierFork(long end, boolean holds) {
         // Given
         Position log = new Position(FIRST, ONE, new Lsn(end));
 
@@ -60,7 +60,7 @@ class LineTest {
     }
 
     @Test
-    void shouldHoldWhoHasNoMarkerYet() {
+    void shouldContainAStandbyThatHasNoMarkerYet() {
         // Given
         Position log = new Position(new Marker(Epoch.NONE, "", Lsn.ZERO), ONE, new Lsn(100));
 
@@ -77,7 +77,7 @@ class LineTest {
      */
     @ParameterizedTest
     @CsvSource({"2, pg4, 1010", "2, pg2, 1011", "3, pg2, 1010"})
-    void shouldNotHoldTheSameTimelineUnderAnotherMarker(long epoch, String node, long markedAt) {
+    void shouldNotContainTheSameTimelineUnderAnotherMarker(long epoch, String node, long markedAt) {
         // Given
         Position log =
                 new Position(
@@ -91,7 +91,7 @@ class LineTest {
     }
 
     @Test
-    void shouldNotHoldAPromotionThatNoMarkerFollows() {
+    void shouldNotContainAPromotionThatNoMarkerFollows() {
         // Given
         Position log = new Position(FIRST, TWO, new Lsn(1005));
 
@@ -108,7 +108,7 @@ class LineTest {
      */
     @ParameterizedTest
     @CsvSource({"1001", "1010", "1011"})
-    void shouldNotHoldALogThatEndsBeforeTheMarkerOfItsPromotion(long end) {
+    void shouldNotContainWalThatEndsBeforeTheMarkerOfItsPromotion(long end) {
         // Given
         Position log = new Position(FIRST, TWO, new Lsn(end));
 
@@ -125,7 +125,7 @@ class LineTest {
      */
     @ParameterizedTest
     @CsvSource({"1, pg1, 100, 500, true", "1, pg1, 100, 501, false", "2, pg1, 500, 501, true"})
-    void shouldHoldALogAtAReadoptionsMarkerOnlyWithItsRow(
+    void shouldContainWalAtAReadoptionsMarkerOnlyWithItsRow(
             long epoch, String node, long markedAt, long end, boolean holds) {
         // Given
         Line readopted =
@@ -147,7 +147,7 @@ class LineTest {
      * marker.
      */
     @Test
-    void shouldNotHoldALogWithoutAMarkerThatItMustHave() {
+    void shouldNotContainWalThatLacksARequiredMarker() {
         // Given
         Position log = new Position(FIRST, TWO, new Lsn(1500));
 
@@ -159,7 +159,7 @@ class LineTest {
     }
 
     @Test
-    void shouldNotChangeWithTheListItWasMadeOf() {
+    void shouldNotChangeWhenItsSourceListChanges() {
         // Given
         List<Marker> markers = new java.util.ArrayList<>(List.of(FIRST, SECOND));
         Line made = new Line(markers, THREE, new Lsn(2000));

@@ -32,7 +32,7 @@ class LineageTest {
     /** Past the fork, pg2's WAL on the old timeline may have been written by pg2 itself [T10]. */
     @ParameterizedTest
     @CsvSource({"1000, true", "1001, false", "1050, false"})
-    void shouldHoldWhoStayedOnTheOldTimelineUpToTheForkOnly(long end, boolean holds) {
+    void shouldContainAStandbyOnTheOldTimelineOnlyUpToTheFork(long end, boolean holds) {
         // Given
         Position log = new Position(FIRST, ONE, new Lsn(end));
 
@@ -46,7 +46,7 @@ class LineageTest {
 
     @ParameterizedTest
     @CsvSource({"1500, true, true", "2000, true, true", "2001, false, false"})
-    void shouldHoldWhoFollowedItUpToWhatItHasFlushed(long end, boolean holds, boolean covers) {
+    void shouldContainAFollowerUpToWhatTheCandidateHasFlushed(long end, boolean holds, boolean covers) {
         // Given
         Position log = new Position(SECOND, TWO, new Lsn(end));
 
@@ -63,7 +63,7 @@ class LineageTest {
      * [V11].
      */
     @Test
-    void shouldKnowThatAnUnmarkedSwitchIsNotHeld() {
+    void shouldNotContainATimelineSwitchWithoutAMarker() {
         // Given
         Position log = new Position(FIRST, TWO, new Lsn(1080));
 
@@ -80,7 +80,7 @@ class LineageTest {
      * the fork is known.
      */
     @Test
-    void shouldNotJudgeAFollowersLogByTheForkAlone() {
+    void shouldNotJudgeAFollowersWalByTheForkAlone() {
         // Given
         Position log = new Position(SECOND, TWO, new Lsn(1500));
 

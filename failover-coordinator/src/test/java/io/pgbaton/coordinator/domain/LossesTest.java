@@ -22,7 +22,7 @@ class LossesTest {
     private final Map<String, LastAnswer> last = new HashMap<>();
 
     @Test
-    void shouldSayWhatEachNodeIsToTheFailover() {
+    void shouldReportEachNodesRoleInTheFailover() {
         // Given
         seen.state("pg2", NodeStates.alone("0/20"), "a");
         last.put("pg1", new LastAnswer(NodeStates.primary("0/30"), Duration.ofMillis(2_999)));
@@ -57,7 +57,7 @@ class LossesTest {
     }
 
     @Test
-    void shouldNotKnowWhatNobodySaw() {
+    void shouldReportUnobservedPositionsAsUnknown() {
         // Given
         seen.state("pg2", NodeStates.alone("0/20"), "a");
 
@@ -69,7 +69,7 @@ class LossesTest {
 
     /** A node's current position takes precedence over one that it reported earlier. */
     @Test
-    void shouldGoByTheNewestWordOfANode() {
+    void shouldUseANodesNewestReport() {
         // Given
         seen.state("pg2", NodeStates.alone("0/20"), "a")
                 .state("pg3", NodeStates.alone("0/28"), "a");
@@ -80,7 +80,7 @@ class LossesTest {
     }
 
     @Test
-    void shouldTakeTheFurthestThatANodeTellsForTheEndOfItsLog() {
+    void shouldUseANodesFurthestReportedPositionAsItsWalEnd() {
         assertThat(answer("0/3", "0/2", "0/1").end()).contains(new Lsn(3));
         assertThat(answer(null, "0/2", "0/1").end()).contains(new Lsn(2));
         assertThat(answer(null, null, "0/1").end()).contains(new Lsn(1));

@@ -32,7 +32,7 @@ class NextEpochOptionTest {
      * acknowledged anything.
      */
     @Test
-    void shouldGiveUpALostCandidateWhoseVotersAreThere() {
+    void shouldAbandonALostCandidateWhoseVotersAreReachable() {
         // Given
         seen.cutOff("pg3");
 
@@ -45,7 +45,7 @@ class NextEpochOptionTest {
 
     /** H7: the candidate was killed in mid-promotion, and is writable on the old timeline. */
     @Test
-    void shouldGiveUpACandidateThatWritesOnTheOldTimeline() {
+    void shouldAbandonACandidateThatWritesOnTheOldTimeline() {
         // Given
         seen.cutOff("pg3");
         seen.answered("pg2", "a", "b", "c");
@@ -60,7 +60,7 @@ class NextEpochOptionTest {
      * writes.
      */
     @Test
-    void shouldGiveUpACandidateThatIsAStandbyOnANewerTimeline() {
+    void shouldAbandonACandidateThatIsAStandbyOnANewerTimeline() {
         // Given
         seen.cutOff("pg3");
         seen.state("pg2", onTheNewTimeline(true), "a", "b", "c");
@@ -82,7 +82,7 @@ class NextEpochOptionTest {
 
     /** Covers dead end H3. */
     @Test
-    void shouldTryAnotherRuleWhereTheVotersOfAPromotedCandidateAreLost() {
+    void shouldTryAnotherRuleIfTheVotersOfAPromotedCandidateAreLost() {
         // Given
         seen.state("pg2", onTheNewTimeline(false), "a", "b", "c");
 
@@ -92,7 +92,7 @@ class NextEpochOptionTest {
     }
 
     @Test
-    void shouldGoOnWithAPromotedCandidateWhoseVotersAreThereOrAreAllThereIs() {
+    void shouldKeepAPromotedCandidateIfItsVotersAreReachableOrNoOthersExist() {
         // Given
         seen.state("pg2", onTheNewTimeline(false), "a", "b", "c");
         Optional<String> all =
@@ -108,7 +108,7 @@ class NextEpochOptionTest {
 
     /** H9: the candidate rejects every standby, and the old primary is unchanged. */
     @Test
-    void shouldGiveTheRoleBackFromACandidateThatNobodyFollows() {
+    void shouldReturnToTheOldPrimaryIfNoStandbyFollowsTheCandidate() {
         // Given
         DurabilityRule rule = Fixtures.rule(4, "pg2", 1, "pg3", "pg4");
         seen.state("pg2", onTheNewTimeline(false), "a", "b", "c").cutOff("pg3", "pg4");
@@ -131,7 +131,7 @@ class NextEpochOptionTest {
      * one may be following it.
      */
     @Test
-    void shouldNotTakeTheRoleFromACandidateThatSomebodyMayFollow() {
+    void shouldNotDemoteACandidateThatAStandbyMayFollow() {
         // Given
         DurabilityRule rule = Fixtures.rule(4, "pg2", 1, "pg3", "pg4");
         seen.state("pg2", onTheNewTimeline(false), "a", "b", "c").answered("pg1", "a", "b", "c");
@@ -161,7 +161,7 @@ class NextEpochOptionTest {
      * request.
      */
     @Test
-    void shouldNotGiveUpWhatSomebodyOrdered() {
+    void shouldNotAbandonAForcedFailover() {
         // Given
         seen.cutOff("pg3");
         Journal ordered = begun().with(new Journal.Step(Journal.ORDERED, Fixtures.NOW, 0, "ada"));
@@ -171,7 +171,7 @@ class NextEpochOptionTest {
     }
 
     @Test
-    void shouldKnowNoneWhileNobodyWasChosen() {
+    void shouldFindNoOptionWhileNoCandidateIsChosen() {
         // Given
         seen.cutOff("pg3");
 

@@ -36,7 +36,7 @@ class PreflightBoundsTest {
     }
 
     @Test
-    void shouldTellWhatWasFound() {
+    void shouldReportTheResultOfEachCheck() {
         assertThat(report("pg2").checks())
                 .containsExactly(
                         passed("hold", "none"),
@@ -47,7 +47,7 @@ class PreflightBoundsTest {
     }
 
     @Test
-    void shouldTakeACandidateThatIsJustNearEnough() {
+    void shouldAcceptACandidateJustWithinTheLagLimit() {
         // Given
         primary(170011, NodeStates.sender("pg2", Lag.MOST));
         standby("pg2", "streaming", RECEIVED - Lag.MOST, 170011);
@@ -61,7 +61,7 @@ class PreflightBoundsTest {
      * it has received.
      */
     @Test
-    void shouldNotCountABacklogThatIsNone() {
+    void shouldCountNoBacklogIfReplayIsAheadOfReceivedWal() {
         // Given
         standby("pg2", "streaming", RECEIVED + 99, 170011);
 
@@ -85,7 +85,7 @@ class PreflightBoundsTest {
     }
 
     @Test
-    void shouldRefuseWhoIsThereAndDoesNotStream() {
+    void shouldRefuseAReachableNodeThatDoesNotStream() {
         // When
         standby("pg2", "starting", RECEIVED, 170011);
 
@@ -112,7 +112,7 @@ class PreflightBoundsTest {
     }
 
     @Test
-    void shouldRefuseWhomThePrimaryStillFeedsWithOldLog() {
+    void shouldRefuseANodeThatIsStillCatchingUp() {
         // Given
         primary(170011, new NodeState.Sender("pg2", "catchup", "async", null, 0));
 
@@ -121,7 +121,7 @@ class PreflightBoundsTest {
     }
 
     @Test
-    void shouldSayOfEachWhyNobodyCould() {
+    void shouldReportWhyEachNodeIsIneligibleIfNoneQualifies() {
         // Given
         standby("pg2", "starting", RECEIVED, 170011);
         seen.without("pg3", "a");
@@ -141,7 +141,7 @@ class PreflightBoundsTest {
         "true, true, answers",
         "false, true, 'cannot queue its clients, so they will be disconnected'"
     })
-    void shouldTellWhetherAPoolWillPause(boolean credentials, boolean passed, String detail) {
+    void shouldReportWhetherAPoolWillPause(boolean credentials, boolean passed, String detail) {
         // Given
         spec = withPool(credentials);
         pools.put("rw", new PoolReachability(true, "answers"));

@@ -40,7 +40,7 @@ class PreflightTest {
     }
 
     @Test
-    void shouldObjectToNothingWhenAllIsWell() {
+    void shouldNotObjectIfTheClusterIsHealthy() {
         // When
         SwitchoverReport report = report("pg3");
 
@@ -51,7 +51,7 @@ class PreflightTest {
     }
 
     @Test
-    void shouldPickTheBestOfThoseThatCould() {
+    void shouldPickTheBestEligibleNode() {
         // Given
         spec =
                 Fixtures.spec(
@@ -68,7 +68,7 @@ class PreflightTest {
     }
 
     @Test
-    void shouldPassOverACandidateThatCouldNot() {
+    void shouldSkipAnIneligibleCandidate() {
         // Given
         standbys.put("pg2", EvidenceBuilder.standby(null, null));
 
@@ -100,7 +100,7 @@ class PreflightTest {
     }
 
     @Test
-    void shouldRefuseWhoCannotBePrimary() {
+    void shouldRefuseANodeThatCannotBePrimary() {
         // Given
         spec = Fixtures.specNeverPromoting(4, "pg3");
 
@@ -112,7 +112,7 @@ class PreflightTest {
     }
 
     @Test
-    void shouldRefuseWhoDoesNotStreamFromThisEpochsPrimary() {
+    void shouldRefuseANodeThatDoesNotStreamFromThisEpochsPrimary() {
         // Given
         standbys.put("pg2", standby(0, "pgbaton_2_pg2", false));
 
@@ -121,7 +121,7 @@ class PreflightTest {
     }
 
     @Test
-    void shouldRefuseWhomThePrimaryDoesNotKnow() {
+    void shouldRefuseANodeThatThePrimaryDoesNotKnow() {
         // Given
         senders.clear();
 
@@ -149,7 +149,7 @@ class PreflightTest {
 
     /** An operator may need to move the primary off a host soon after a failover. */
     @Test
-    void shouldPassTheHoldThatAFailoverLeft() {
+    void shouldIgnoreTheHoldThatAFailoverLeft() {
         // Given
         hold = new Hold(Hold.Kind.AFTER_FAILOVER, "pgbaton", "failed over", Fixtures.NOW, null);
 
@@ -180,7 +180,7 @@ class PreflightTest {
      * its only voter.
      */
     @Test
-    void shouldRefuseWhoWouldHaveNobodyToAcknowledge() {
+    void shouldRefuseANodeThatWouldHaveNoStandbyToAcknowledge() {
         // Given
         topology = Fixtures.topology(Fixtures.rule(3, "pg1", 1, "pg2"));
 
@@ -189,7 +189,7 @@ class PreflightTest {
     }
 
     @Test
-    void shouldLetTwoNodesChangePlacesWhereTheOldPrimaryMayBeCopied() {
+    void shouldLetTwoNodesSwapRolesIfTheOldPrimaryMayBeRecloned() {
         // Given
         standbys.remove("pg3");
         spec = Fixtures.spec(2);
@@ -240,7 +240,7 @@ class PreflightTest {
     }
 
     @Test
-    void shouldLetThePauseTellOfAPoolThatNobodySaw() {
+    void shouldNotObjectToAnUnobservedPool() {
         // Given
         spec = withPool(spec);
 
@@ -259,7 +259,7 @@ class PreflightTest {
      * A switchover changes settings on both the old and the new primary, and revokes every voter.
      */
     @Test
-    void shouldRefuseWhereANodeCannotBeChanged() {
+    void shouldRefuseIfANodeCannotBeReconfigured() {
         // Given
         readiness = new Readiness(List.of(Defect.stuck("pg1", "stores no setting")));
 
@@ -275,7 +275,7 @@ class PreflightTest {
     }
 
     @Test
-    void shouldSayWhatIsToBeMendedAndGoOn() {
+    void shouldReportAMinorDefectWithoutRefusing() {
         // Given
         readiness = new Readiness(List.of(Defect.weak("pg3", "keeps WAL")));
 
@@ -287,7 +287,7 @@ class PreflightTest {
 
     /** What only the switchover itself can verify is reported as unknown, and does not block it. */
     @Test
-    void shouldSayWhatOnlyTheMoveItselfShows() {
+    void shouldReportWhatOnlyTheSwitchoverItselfCanVerify() {
         // Given
         readiness =
                 new Readiness(

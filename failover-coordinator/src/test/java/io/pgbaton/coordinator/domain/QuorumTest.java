@@ -44,7 +44,7 @@ class QuorumTest {
     }
 
     @Test
-    void shouldCountTheRuleInForceAndThePendingOne() {
+    void shouldCountTheCurrentAndThePendingRule() {
         // Given
         Topology topology = Fixtures.topology(SEALED).withPending(PENDING);
 
@@ -75,7 +75,7 @@ class QuorumTest {
     }
 
     @Test
-    void shouldNotCountWhatASealMadeHistory() {
+    void shouldNotCountRulesThatASealHasSuperseded() {
         // Given
         List<EpochRecord> epochs =
                 List.of(

@@ -43,21 +43,21 @@ class RedialingTest {
     }
 
     @Test
-    void shouldBeginOnceItIsAskedFor() {
+    void shouldBeDueOnceARedialIsRequested() {
         assertThat(new Redialing.Idle().due(ASKED, SILENCE, 0)).isTrue();
         assertThat(new Redialing.Idle().due(judgement(false), SILENCE, 0)).isFalse();
         assertThat(new Redialing.Underway().due(ASKED, SILENCE, 0)).isFalse();
     }
 
     @Test
-    void shouldRestBeforeTheNextOne() {
+    void shouldWaitBeforeTheNextRedial() {
         assertThat(done(BOTH).due(ASKED, SILENCE, after(8_999))).isFalse();
         assertThat(done(BOTH).due(ASKED, SILENCE, after(9_000))).isTrue();
     }
 
     /** Every redial interrupts the replication streams for which clients' commits wait. */
     @Test
-    void shouldRestLongerWhereOnlyNewLoginsFail() {
+    void shouldWaitLongerIfOnlyNewLoginsFail() {
         // Given
         Judgement shut =
                 new Judgement(
@@ -75,7 +75,7 @@ class RedialingTest {
     }
 
     @Test
-    void shouldConvictWhatIsStuckForTheTimeOfSilenceAfterIt() {
+    void shouldConvictAPrimaryStuckForTheSilenceTimeAfterTheRedial() {
         // Given
         Redialing done = done(BOTH);
 
@@ -85,7 +85,7 @@ class RedialingTest {
     }
 
     @Test
-    void shouldNotConvictBeforeTheVotersHaveDialledAfresh() {
+    void shouldNotConvictBeforeTheVotersHaveReconnected() {
         assertThat(new Redialing.Idle().convicts(stuckFor(90_000), ANY_ONE, SILENCE, 0)).isFalse();
         assertThat(new Redialing.Underway().convicts(stuckFor(90_000), ANY_ONE, SILENCE, 0))
                 .isFalse();
@@ -93,13 +93,13 @@ class RedialingTest {
 
     /** A commit succeeded after the redial, so the current stall is a new one. */
     @Test
-    void shouldNotConvictWhenSomethingCameThroughSince() {
+    void shouldNotConvictIfACommitSucceededSinceTheRedial() {
         assertThat(done(BOTH).convicts(stuckFor(4_000), ANY_ONE, SILENCE, after(4_000))).isTrue();
         assertThat(done(BOTH).convicts(stuckFor(3_900), ANY_ONE, SILENCE, after(4_000))).isFalse();
     }
 
     @Test
-    void shouldConvictNothingButWhatIsStuck() {
+    void shouldConvictOnlyAStuckPrimary() {
         for (Verdict other :
                 List.of(
                         new Verdict.Healthy(),
@@ -117,7 +117,7 @@ class RedialingTest {
      * could be promoted.
      */
     @Test
-    void shouldNotConvictWhenTooFewVotersDidAsTold() {
+    void shouldNotConvictIfTooFewVotersComplied() {
         // Given
         Redialing one = done(Set.of("pg2"));
 

@@ -77,7 +77,7 @@ class RestartCheckTest {
     }
 
     @Test
-    void shouldAskForTwoRoundsWhereOneLimitIsRaisedAndAnotherLowered() {
+    void shouldRequireTwoRoundsIfOneLimitIsRaisedAndAnotherLowered() {
         // Given
         nodes.configure(CONNECTIONS, "100", ALL).configure("max_wal_senders", "20", ALL);
 

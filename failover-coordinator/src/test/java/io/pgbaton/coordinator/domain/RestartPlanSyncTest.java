@@ -32,7 +32,7 @@ class RestartPlanSyncTest {
     }
 
     @Test
-    void shouldBeInSyncWhenAllIsWell() {
+    void shouldBeInSyncWhenHealthy() {
         assertThat(notInSync()).isEmpty();
         assertThat(plan().notWhole()).isEmpty();
     }
@@ -152,7 +152,7 @@ class RestartPlanSyncTest {
     }
 
     @Test
-    void shouldRestartThePrimaryAloneWhereItIsNamed() {
+    void shouldRestartOnlyThePrimaryIfItIsNamed() {
         assertThat(plan().stops("pg1")).containsExactly(Stop.waiting("pg1", true, List.of()));
         assertThat(plan().stops("pg9")).isEmpty();
         assertThat(plan().stops(null)).isEmpty();

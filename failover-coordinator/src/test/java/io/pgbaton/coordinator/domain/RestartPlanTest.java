@@ -25,7 +25,7 @@ class RestartPlanTest {
     private Topology topology = Fixtures.topology(3, 1);
 
     @Test
-    void shouldRestartOnlyWhatWaitsForIt() {
+    void shouldRestartOnlyNodesWithAPendingRestart() {
         // Then
         assertThat(stops(null))
                 .containsExactly(Stop.waiting("pg2", false, List.of("max_connections")));
@@ -33,7 +33,7 @@ class RestartPlanTest {
     }
 
     @Test
-    void shouldTakeThePrimaryLastAndMoveTheRoleAway() {
+    void shouldRestartThePrimaryLastWithASwitchover() {
         // Given
         topology = Fixtures.topology(Fixtures.rule(3, "pg2", 1, "pg1", "pg3"));
         seen.state("pg3", NodeStates.following("pg3", "0/3000000", "wal_level"), "a");
@@ -46,7 +46,7 @@ class RestartPlanTest {
     }
 
     @Test
-    void shouldTakeNobodyOutWhileAnotherIsOut() {
+    void shouldStopNoNodeWhileAnotherIsDown() {
         // Then
         assertThat(plan().notWhole()).isEmpty();
 
@@ -58,7 +58,7 @@ class RestartPlanTest {
     }
 
     @Test
-    void shouldTakeNobodyOutWhileOneLags() {
+    void shouldStopNoNodeWhileOneLags() {
         // Given
         seen.state(
                 "pg1",
@@ -73,7 +73,7 @@ class RestartPlanTest {
     }
 
     @Test
-    void shouldTakeNobodyOutBeforeEachIsAVoterAgain() {
+    void shouldStopNoNodeBeforeEachIsAVoterAgain() {
         // Given
         topology = Fixtures.topology(Fixtures.rule(3, "pg1", 1, "pg2"));
 
@@ -82,7 +82,7 @@ class RestartPlanTest {
     }
 
     @Test
-    void shouldNotTakeForBackWhatStillWaits() {
+    void shouldNotTreatANodeAsBackWhileItsRestartIsStillPending() {
         // Given
         Stop stop = Stop.waiting("pg2", false, List.of("max_connections"));
 

@@ -88,7 +88,7 @@ class RulePlanPropertyTest {
      * and must overlap every such set.
      */
     @Property
-    void shouldMeetInEachRecoveryWhoeverCanAcknowledgeInTheMiddleOfAChange(
+    void shouldOverlapInEachRecoveryEverySetThatCanAcknowledgeDuringAChange(
             @ForAll("situations") Situation situation) {
         // Given
         DurabilityRule before = situation.rule();
@@ -116,7 +116,7 @@ class RulePlanPropertyTest {
     }
 
     @Property
-    void shouldChangeEitherTheVotersOrTheCountAndTheVotersOneWay(
+    void shouldChangeEitherTheCountOrTheVotersInOneDirection(
             @ForAll("situations") Situation situation) {
         // Given
         DurabilityRule before = situation.rule();
@@ -140,7 +140,7 @@ class RulePlanPropertyTest {
 
     /** The rule does not oscillate while the cluster's state is unchanged. */
     @Property
-    void shouldComeToAnEnd(@ForAll("situations") Situation situation) {
+    void shouldConverge(@ForAll("situations") Situation situation) {
         // Given
         Situation now = situation;
         int steps = 0;
@@ -168,7 +168,7 @@ class RulePlanPropertyTest {
      * standby is down.
      */
     @Property
-    void shouldNeverAskForFewerThanTheFileWhereWritesAreToWait(
+    void shouldNeverRequireFewerAcknowledgementsThanConfiguredInBlockMode(
             @ForAll("situations") Situation situation) {
         // Given
         int asked = situation.spec().durability().synchronousStandbys();
@@ -206,7 +206,7 @@ class RulePlanPropertyTest {
 
     /** This counterexample is the reason why one step must not change both the voters and n. */
     @net.jqwik.api.Example
-    void shouldNotMeetWhereBothAreChangedAtOnce() {
+    void shouldNotOverlapIfVotersAndCountChangeAtOnce() {
         // Given
         DurabilityRule before = Fixtures.rule(3, "pg1", 2, "pg2", "pg3", "pg4");
         DurabilityRule after = Fixtures.rule(3, "pg1", 1, "pg2");

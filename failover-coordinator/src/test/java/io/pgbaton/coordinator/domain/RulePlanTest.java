@@ -17,7 +17,7 @@ class RulePlanTest {
     private final ClusterSpec four = Fixtures.spec(4);
 
     @Test
-    void shouldLeaveAWholeRuleAsItIs() {
+    void shouldLeaveACompleteRuleUnchanged() {
         // When
         Optional<DurabilityRule> next = planned(four, rule(1, "pg2", "pg3", "pg4"), all(), NOBODY);
 
@@ -26,7 +26,7 @@ class RulePlanTest {
     }
 
     @Test
-    void shouldNameAStandbyThatStreamsAgain() {
+    void shouldAddAStandbyThatStreamsAgain() {
         // When
         Optional<DurabilityRule> next = planned(four, rule(1, "pg2"), Set.of("pg2", "pg4"), NOBODY);
 
@@ -35,7 +35,7 @@ class RulePlanTest {
     }
 
     @Test
-    void shouldNotNameTheOneThatIsNotInTheClusterFileOrThePrimary() {
+    void shouldNotAddAnUndeclaredNodeOrThePrimary() {
         // When
         Optional<DurabilityRule> next =
                 planned(four, rule(1, "pg2"), Set.of("pg1", "pg2", "pg9"), NOBODY);
@@ -45,7 +45,7 @@ class RulePlanTest {
     }
 
     @Test
-    void shouldNotNameAStandbyThatIsNeverPromoted() {
+    void shouldNotAddAStandbyThatIsNeverPromoted() {
         // Given
         ClusterSpec spec =
                 Fixtures.spec(
@@ -72,7 +72,7 @@ class RulePlanTest {
     }
 
     @Test
-    void shouldWaitForAVoterThatIsAwayNotForLong() {
+    void shouldWaitForAVoterThatIsOnlyBrieflyAbsent() {
         // When
         Optional<DurabilityRule> next = planned(four, rule(1, "pg2", "pg3"), Set.of("pg2"), NOBODY);
 
@@ -85,7 +85,7 @@ class RulePlanTest {
      * requires.
      */
     @Test
-    void shouldNotAskForFewerAcknowledgementsThanTheFileDoes() {
+    void shouldNotRequireFewerAcknowledgementsThanConfigured() {
         // Given
         ClusterSpec spec = asking(2, ClusterSpec.WhenShort.BLOCK);
 
@@ -101,7 +101,7 @@ class RulePlanTest {
      * Lowering n weakens the rule, and is a separate step before the missing voters are dropped.
      */
     @Test
-    void shouldAskForFewerAcknowledgementsFirstWhereTheFileLetsItDegrade() {
+    void shouldLowerTheAcknowledgementCountFirstInDegradeMode() {
         // Given
         ClusterSpec spec = asking(2, ClusterSpec.WhenShort.DEGRADE);
         Set<String> gone = Set.of("pg3", "pg4");
@@ -118,7 +118,7 @@ class RulePlanTest {
     }
 
     @Test
-    void shouldKeepTheLastVoterWhereWritesWait() {
+    void shouldKeepTheLastVoterInBlockMode() {
         // When
         Optional<DurabilityRule> next =
                 planned(four, rule(1, "pg2", "pg3"), NOBODY, Set.of("pg2", "pg3"));
@@ -129,7 +129,7 @@ class RulePlanTest {
 
     /** With {@code whenShort: degrade}, commits do not wait if no voter is left. */
     @Test
-    void shouldAskForNoneWhereAllAreGoneAndTheFileLetsItDegrade() {
+    void shouldRequireNoAcknowledgementIfAllVotersAreGoneInDegradeMode() {
         // Given
         ClusterSpec spec = asking(1, ClusterSpec.WhenShort.DEGRADE);
 
@@ -142,7 +142,7 @@ class RulePlanTest {
     }
 
     @Test
-    void shouldAskForOneAgainAsSoonAsOneStreams() {
+    void shouldRequireOneAcknowledgementAgainAsSoonAsAStandbyStreams() {
         // Given
         ClusterSpec spec = asking(1, ClusterSpec.WhenShort.DEGRADE);
         Set<String> gone = Set.of("pg3");
@@ -158,7 +158,7 @@ class RulePlanTest {
     }
 
     @Test
-    void shouldAskForNoneWhereTheFileDoes() {
+    void shouldRequireNoAcknowledgementIfNoneIsConfigured() {
         // Given
         ClusterSpec spec = asking(0, ClusterSpec.WhenShort.DEGRADE);
 
@@ -173,7 +173,7 @@ class RulePlanTest {
     }
 
     @Test
-    void shouldDropAVoterThatTheFileHasNoMoreAlthoughItStreams() {
+    void shouldDropAVoterRemovedFromTheClusterFileAlthoughItStreams() {
         // When
         Optional<DurabilityRule> next =
                 planned(Fixtures.spec(2), rule(1, "pg2", "pg3"), Set.of("pg2", "pg3"), NOBODY);
@@ -224,7 +224,7 @@ class RulePlanTest {
     }
 
     @Test
-    void shouldGoOnWithAChangeThatWasBegun() {
+    void shouldContinueAChangeInProgress() {
         // Given
         DurabilityRule begun = Fixtures.rule(3, "pg1", 1, "pg2", "pg3");
 
@@ -241,7 +241,7 @@ class RulePlanTest {
      * both.
      */
     @Test
-    void shouldTakeBackAChangeThatCannotBeConfirmedAnyMore() {
+    void shouldRollBackAChangeThatCanNoLongerBeConfirmed() {
         // Given
         DurabilityRule begun = Fixtures.rule(3, "pg1", 1, "pg2");
         Topology topology = rule(1, "pg2", "pg3").withPending(begun);
@@ -254,7 +254,7 @@ class RulePlanTest {
     }
 
     @Test
-    void shouldGoOnWhereNeitherRuleCanBeConfirmed() {
+    void shouldContinueAChangeIfNeitherRuleCanBeConfirmed() {
         // Given
         DurabilityRule begun = Fixtures.rule(3, "pg1", 1, "pg2");
 
@@ -268,7 +268,7 @@ class RulePlanTest {
 
     /** A recovery would have to wait until a delayed voter has replayed all its WAL. */
     @Test
-    void shouldLeaveOutWhoAppliesWithADelay() {
+    void shouldExcludeADelayedStandby() {
         // Given
         Set<String> delayed = Set.of("pg4");
 
@@ -285,7 +285,7 @@ class RulePlanTest {
 
     /** A delayed standby's acknowledgement is as good as any other, and is better than none. */
     @Test
-    void shouldKeepWhoAppliesWithADelayWhereTheOthersAreTooFew() {
+    void shouldKeepADelayedStandbyIfTheOthersAreTooFew() {
         // Given
         Set<String> delayed = Set.of("pg4");
         ClusterSpec two = asking(2, ClusterSpec.WhenShort.DEGRADE);

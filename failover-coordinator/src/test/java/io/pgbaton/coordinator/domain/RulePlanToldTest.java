@@ -11,7 +11,7 @@ class RulePlanToldTest {
     private final DurabilityRule both = Fixtures.rule(3, "pg1", 1, "pg2", "pg3");
 
     @Test
-    void shouldTellWhoWasAdded() {
+    void shouldReportAddedVoters() {
         // When
         String told = RulePlan.told(Fixtures.rule(3, "pg1", 1, "pg2"), both);
 
@@ -20,7 +20,7 @@ class RulePlanToldTest {
     }
 
     @Test
-    void shouldTellWhoWasDropped() {
+    void shouldReportDroppedVoters() {
         // When
         String told =
                 RulePlan.told(
@@ -32,7 +32,7 @@ class RulePlanToldTest {
     }
 
     @Test
-    void shouldTellHowManyAreAskedFor() {
+    void shouldReportHowManyStandbysAreRequired() {
         // When
         String told = RulePlan.told(both, Fixtures.rule(3, "pg1", 2, "pg2", "pg3"));
 
@@ -42,7 +42,7 @@ class RulePlanToldTest {
     }
 
     @Test
-    void shouldTellThatNobodyIsWaitedFor() {
+    void shouldReportThatCommitsWaitForNoStandby() {
         // When
         String told = RulePlan.told(both, Fixtures.rule(3, "pg1", 0, "pg2", "pg3"));
 
@@ -51,7 +51,7 @@ class RulePlanToldTest {
     }
 
     @Test
-    void shouldTellOnlyTheNamesWhereTheRuleIsTheSame() {
+    void shouldReportOnlyTheStandbyNamesIfTheRuleIsUnchanged() {
         assertThat(RulePlan.told(both, both))
                 .isEqualTo("quorum rule changed to ANY 1 (\"pg2\", \"pg3\")");
     }

@@ -19,7 +19,7 @@ class SignsOfLifeTest {
         "REFUSED, false",
         "SILENT, false"
     })
-    void shouldTakeWhateverItSaysForLife(ProbeOutcome outcome, boolean lives) {
+    void shouldTreatAnyResponseAsASignOfLife(ProbeOutcome outcome, boolean lives) {
         // Given
         EvidenceBuilder seen = new EvidenceBuilder().outcome("pg1", outcome, 9, 9000, "b");
 
@@ -29,7 +29,7 @@ class SignsOfLifeTest {
 
     @ParameterizedTest
     @CsvSource({"1000, true", "1001, false"})
-    void shouldNotTakeOldWordsForLife(long age, boolean lives) {
+    void shouldNotTreatOldResponsesAsASignOfLife(long age, boolean lives) {
         // Given
         EvidenceBuilder seen =
                 new EvidenceBuilder().answered("pg1", "b").aged("pg1", Duration.ofMillis(age));
@@ -39,7 +39,7 @@ class SignsOfLifeTest {
     }
 
     @Test
-    void shouldNameTheVantageThatItAnswers() {
+    void shouldNameTheVantageThatTheNodeRespondsTo() {
         // Given
         EvidenceBuilder seen = new EvidenceBuilder().silent("pg1", 9000, "a").answered("pg1", "b");
 
@@ -51,7 +51,7 @@ class SignsOfLifeTest {
      * A streaming voter shows that the primary is running, but says nothing about any other node.
      */
     @Test
-    void shouldTakeAVotersStreamForThePrimarysLifeOnly() {
+    void shouldTreatAStreamingVoterAsASignOfLifeOfThePrimaryOnly() {
         // Given
         EvidenceBuilder seen = new EvidenceBuilder().streaming("pg2");
 
@@ -62,7 +62,7 @@ class SignsOfLifeTest {
 
     @ParameterizedTest
     @CsvSource({"2, 100, true", "3, 9000, true", "1, 9000, false", "2, 99, false"})
-    void shouldTakeTwoRefusalsApartForProof(int count, long lasted, boolean down) {
+    void shouldTreatTwoSpacedRefusalsAsProofThatTheNodeIsDown(int count, long lasted, boolean down) {
         // Given
         EvidenceBuilder seen = new EvidenceBuilder().refused("pg1", count, lasted, "a", "b");
 
@@ -71,7 +71,7 @@ class SignsOfLifeTest {
     }
 
     @Test
-    void shouldAskAMajorityOfTheNamedVantages() {
+    void shouldRequireAMajorityOfTheConfiguredVantages() {
         assertThat(of(new EvidenceBuilder().refused("pg1", 9, 9000, "a")).provenDown("pg1"))
                 .isFalse();
         assertThat(of(new EvidenceBuilder().refused("pg1", 9, 9000, "a", "x")).provenDown("pg1"))
@@ -82,7 +82,7 @@ class SignsOfLifeTest {
 
     @ParameterizedTest
     @CsvSource({"1000, true", "1001, false"})
-    void shouldNotTakeOldRefusalsForProof(long age, boolean down) {
+    void shouldNotTreatOldRefusalsAsProof(long age, boolean down) {
         // Given
         EvidenceBuilder seen = new EvidenceBuilder().refused("pg1", 9, 9000, "a", "b");
 
@@ -94,7 +94,7 @@ class SignsOfLifeTest {
     }
 
     @Test
-    void shouldNotTakeSilenceForProof() {
+    void shouldNotTreatSilenceAsProof() {
         // Given
         EvidenceBuilder seen = new EvidenceBuilder().silent("pg1", 9000, "a", "b", "c");
 

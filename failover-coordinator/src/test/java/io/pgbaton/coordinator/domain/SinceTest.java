@@ -31,7 +31,7 @@ class SinceTest {
     }
 
     @Test
-    void shouldCountAnewAfterEachChangeAndEachBreak() {
+    void shouldRestartTheCountAfterEachChangeOrInterruption() {
         // Given
         since.lasts("verdict", "silent");
         pass(SECOND);
@@ -45,7 +45,7 @@ class SinceTest {
     }
 
     @Test
-    void shouldHaveWorkDueOnceInEachPeriod() {
+    void shouldBeDueOncePerPeriod() {
         // Given
         boolean first = since.due("look", SECOND);
         boolean atOnce = since.due("look", SECOND);

@@ -21,7 +21,7 @@ class SiteChecksTest {
             new Sights("b", "").standby("pg4", 5, "pg1", 9).standby("pg5", 5, "pg1", 4);
 
     @Test
-    void shouldNeedAPersonsWordForEachNodeThatIsSilent() {
+    void shouldRequireOperatorConfirmationForEachUnresponsiveNode() {
         assertThat(objections(forced(b.refusing("pg1", "pg2"), false)))
                 .singleElement()
                 .asString()
@@ -31,7 +31,7 @@ class SiteChecksTest {
     }
 
     @Test
-    void shouldNeverForceASiteBesideAPrimaryThatAnswers() {
+    void shouldNeverForceASiteFailoverWhileAPrimaryResponds() {
         assertThat(objections(forced(b.primary("pg2", 6), true)))
                 .singleElement()
                 .asString()
@@ -39,7 +39,7 @@ class SiteChecksTest {
     }
 
     @Test
-    void shouldNotForceASiteThatCouldNotCommit() {
+    void shouldNotForceAFailoverToASiteThatCouldNotCommit() {
         assertThat(objections(forced(new Sights("b", "").standby("pg4", 5, "pg1", 0), true)))
                 .singleElement()
                 .asString()
@@ -47,7 +47,7 @@ class SiteChecksTest {
     }
 
     @Test
-    void shouldTellWhatIsLostByTheFurthestNode() {
+    void shouldReportDataLossBasedOnTheMostAdvancedNode() {
         assertThat(forced(b, true).getLast().detail()).contains("after 2026-12-01T11:59:56Z");
     }
 
@@ -56,7 +56,7 @@ class SiteChecksTest {
      * other site's data.
      */
     @Test
-    void shouldNotCallASiteCompleteThatHasNotReturnedYet() {
+    void shouldNotReportASiteAsCompleteBeforeItHasRejoined() {
         // Given
         Sights returning =
                 new Sights("b", "").standby("pg4", 1000, "pg5", 0).standby("pg5", 1000, "pg5", 0);
@@ -71,7 +71,7 @@ class SiteChecksTest {
     }
 
     @Test
-    void shouldNameWhoIsBehindAndKeepWhatWasKnownOfThoseThatAreGone() {
+    void shouldNameLaggingNodesAndKeepTheLastKnownStateOfUnreachableOnes() {
         // Given
         SiteReport before = report(b.primary("pg1", 5).standby("pg4", 5, "pg1", 61), null);
 
@@ -90,7 +90,7 @@ class SiteChecksTest {
     }
 
     @Test
-    void shouldAskForTheWritesOnlyWhileAllItsNodesFollow() {
+    void shouldRequestTheActiveRoleOnlyWhileAllLocalNodesFollow() {
         assertThat(objections(checks(b).taking(Readiness.GOOD, List.of())))
                 .singleElement()
                 .asString()
@@ -105,7 +105,7 @@ class SiteChecksTest {
     }
 
     @Test
-    void shouldNotAskForTheWritesWhereNobodyWouldWatchThePrimary() {
+    void shouldNotRequestTheActiveRoleIfNoMonitorWouldWatchThePrimary() {
         // Given
         List<Finding> parts =
                 List.of(

@@ -24,12 +24,12 @@ class SiteRoleTest {
     private final Sights b = new Sights("b", "").standby("pg4", 5, "pg1", 0);
 
     @Test
-    void shouldServeWithoutAWordFromTheOtherSiteWhileAWitnessRuns() {
+    void shouldStayActiveWithoutContactToTheOtherSiteWhileAWitnessRuns() {
         assertThat(role(a.unasked("pg4"), null, WITNESSED)).isEqualTo(Role.SERVES);
     }
 
     @Test
-    void I15_shouldWaitAfterAnOutageUntilTheOtherSiteWasAsked() {
+    void I15_shouldWaitAfterAnOutageUntilTheOtherSiteWasQueried() {
         assertThat(role(a, null, REBOOTED)).isEqualTo(Role.WAITS);
         assertThat(role(a.standby("pg4", 5, "pg1", 0), null, REBOOTED)).isEqualTo(Role.SERVES);
         assertThat(role(a.unasked("pg5"), null, REBOOTED)).isEqualTo(Role.WAITS);
@@ -38,7 +38,7 @@ class SiteRoleTest {
     }
 
     @Test
-    void I15_shouldKnowThatItWasReplacedAlsoWhenTheLinkIsGoneAgain() {
+    void I15_shouldRememberThatItWasReplacedEvenIfTheLinkFailsAgain() {
         assertThat(role(a, null, WITNESSED.replaced(new Epoch(1000)))).isEqualTo(Role.REPLACED);
         assertThat(role(a.primary("pg4", 1000), null, WITNESSED)).isEqualTo(Role.REPLACED);
         assertThat(new SiteRole(a.now(), null, null, Epoch.NONE, null).role())
@@ -46,7 +46,7 @@ class SiteRoleTest {
     }
 
     @Test
-    void I15_shouldGiveFromTheJournalsWordUntilItHasKept() {
+    void I15_shouldBeHandingOverFromTheGivingStepUntilTheKeptStep() {
         // Given
         Journal giving = journal(6, Journal.GIVING);
 
@@ -61,7 +61,7 @@ class SiteRoleTest {
     }
 
     @Test
-    void shouldFollowUntilItsJournalTakes() {
+    void shouldRemainTheStandbySiteUntilItsJournalRecordsTheTakeover() {
         // Given
         Journal awaiting = journal(1000, Journal.AWAITING);
         SiteRecord witnessed = b.now().witnessing(SiteRecord.NONE);
@@ -83,7 +83,7 @@ class SiteRoleTest {
      * A site that became the standby site because of an outdated etcd would fence its own primary.
      */
     @Test
-    void shouldNotFollowByAnOldCopyOfItsStore() {
+    void shouldNotBecomeTheStandbySiteBecauseOfAnOutdatedEtcd() {
         assertThat(role(b.primary("pg4", 1000), null, SiteRecord.NONE)).isEqualTo(Role.SERVES);
     }
 
@@ -97,7 +97,7 @@ class SiteRoleTest {
         "b, 6, 5, false",
         "a, 5, 5, false"
     })
-    void I15_shouldTakeOnlyABatonThatWasNotKept(
+    void I15_shouldTakeTheBatonOnlyIfTheOtherSiteDidNotKeepIt(
             String site, long followed, long promised, boolean taken) {
         assertThat(
                         new Baton(new Epoch(6), site)

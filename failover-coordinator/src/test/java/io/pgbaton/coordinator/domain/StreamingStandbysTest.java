@@ -22,7 +22,7 @@ class StreamingStandbysTest {
         "10.0.0.1, 5432, pgbaton_2_pg2, false",
         "10.0.0.1, 5432, pgbaton_3_pg3, false"
     })
-    void shouldSeeWhoStreamsFromThePrimaryThroughItsSlot(
+    void shouldFindStandbysThatStreamFromThePrimaryThroughTheirSlot(
             String host, int port, String slot, boolean follows) {
         // Given
         Evidence evidence =
@@ -43,7 +43,7 @@ class StreamingStandbysTest {
      * been following all along.
      */
     @Test
-    void shouldNotCallOneAstrayWhoseReceiverMayNotBeRead() {
+    void shouldNotTreatAStandbyAsMisdirectedIfItsWalReceiverIsUnreadable() {
         assertThat(StreamingStandbys.astray(EvidenceBuilder.standby("hidden", null))).isFalse();
         assertThat(StreamingStandbys.astray(EvidenceBuilder.standby(null, null))).isTrue();
         assertThat(StreamingStandbys.astray(EvidenceBuilder.primary())).isFalse();

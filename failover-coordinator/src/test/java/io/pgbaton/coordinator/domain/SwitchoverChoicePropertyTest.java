@@ -86,7 +86,7 @@ class SwitchoverChoicePropertyTest {
     }
 
     @Property
-    void shouldLoseNothingThatWasAcknowledged(@ForAll("situations") Situation situation) {
+    void shouldLoseNoAcknowledgedCommit(@ForAll("situations") Situation situation) {
         // When
         CandidateChoice.Outcome outcome = situation.choose();
 
@@ -99,7 +99,7 @@ class SwitchoverChoicePropertyTest {
     }
 
     @Property
-    void shouldChooseTheWantedOrNobody(@ForAll("situations") Situation situation) {
+    void shouldChooseTheRequestedNodeOrNone(@ForAll("situations") Situation situation) {
         // When
         CandidateChoice.Outcome outcome = situation.choose();
 
@@ -121,7 +121,7 @@ class SwitchoverChoicePropertyTest {
     }
 
     @Property
-    void shouldTakeAWantedNodeThatIsAsFarAsAnyOther(@ForAll("situations") Situation situation) {
+    void shouldAcceptARequestedNodeThatHasAsMuchWalAsAnyOther(@ForAll("situations") Situation situation) {
         // Given
         boolean all = situation.ends.stream().allMatch(end -> end >= 0);
         long most = situation.ends.stream().mapToLong(Long::longValue).max().orElseThrow();

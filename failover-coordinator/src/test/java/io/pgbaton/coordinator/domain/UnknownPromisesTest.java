@@ -21,7 +21,7 @@ class UnknownPromisesTest {
 
     @ParameterizedTest
     @CsvSource({"2_900, false", "3_49, false", "3_50, false", "3_51, true", "4_1, true", ", false"})
-    void shouldKnowWhatOnlyAnotherLifeOfTheStoreCanHaveAskedFor(String promised, boolean unknown) {
+    void shouldDetectPromisesThatTheCurrentEtcdCannotHaveIssued(String promised, boolean unknown) {
         // When
         SortedMap<String, Promise> above = look(promised);
 
@@ -43,7 +43,7 @@ class UnknownPromisesTest {
     }
 
     @Test
-    void shouldBeContentOnceTheStoreHasALaterEpoch() {
+    void shouldReportNothingOnceEtcdHasALaterEpoch() {
         // Given
         look("4_1");
 

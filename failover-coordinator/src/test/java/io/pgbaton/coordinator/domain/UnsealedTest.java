@@ -31,7 +31,7 @@ class UnsealedTest {
 
     /** Covers dead end H4. */
     @Test
-    void shouldAskOnlyForTheCandidatesRuleOfWhoHasItsMarker() {
+    void shouldRequireOnlyTheCandidatesRuleForANodeThatHasItsMarker() {
         // When
         List<DurabilityRule> rules = unsealed(given(4, OF_PG2)).rules(List.of(DESCENDANT));
 
@@ -40,7 +40,7 @@ class UnsealedTest {
     }
 
     @Test
-    void shouldAskForAllRulesWhereDescentIsNotProven() {
+    void shouldRequireAllRulesIfDescentIsNotProven() {
         // Given
         Unsealed unsealed = unsealed(given(4, OF_PG2));
         Revoked switchedOnly = at("pg3", 3, "pg1", 2);
@@ -64,7 +64,7 @@ class UnsealedTest {
      * A later candidate may have acknowledged commits that the first candidate's descendant lacks.
      */
     @Test
-    void shouldAskForTheRulesOfLaterEpochsToo() {
+    void shouldRequireTheRulesOfLaterEpochsToo() {
         // Given
         DurabilityRule ofPg4 = Fixtures.rule(5, "pg4", 1, "pg5");
         Unsealed unsealed = unsealed(given(4, OF_PG2), given(5, ofPg4));
@@ -80,7 +80,7 @@ class UnsealedTest {
 
     /** In a forced failover, the operator may have waived voters that had more WAL. */
     @Test
-    void shouldNotGoOnWithWhatSomebodyOrdered() {
+    void shouldNotContinueFromAForcedFailover() {
         // Given
         Journal ordered =
                 journal(4, OF_PG2).with(new Journal.Step(Journal.ORDERED, Fixtures.NOW, 0, "ada"));
@@ -95,7 +95,7 @@ class UnsealedTest {
 
     /** A candidate with n = 0 may have acknowledged commits without any standby. */
     @Test
-    void shouldNotTakeDescentForProofWithoutAcknowledgements() {
+    void shouldNotTreatDescentAsProofWithoutAcknowledgements() {
         // Given
         DurabilityRule none = Fixtures.rule(4, "pg2", 0, "pg3");
 
@@ -108,7 +108,7 @@ class UnsealedTest {
     }
 
     @Test
-    void shouldLeaveAllToTheSealedPrimaryWhereNobodyElseWasChosen() {
+    void shouldAllowReadoptionIfNoOtherCandidateWasChosen() {
         // When
         boolean leaves = unsealed().leaveAllTo("pg1", List.of(), NODES, Set.of());
 
@@ -118,7 +118,7 @@ class UnsealedTest {
 
     /** Covers dead end H2. */
     @Test
-    void shouldLeaveAllToTheSealedPrimaryWhereTheCandidateIsProvenVoid() {
+    void shouldAllowReadoptionIfTheCandidateIsProvenVoid() {
         // Given
         Unsealed unsealed = unsealed(given(4, OF_PG2));
 
@@ -142,7 +142,7 @@ class UnsealedTest {
      * has followed no candidate.
      */
     @Test
-    void shouldHearAnOldPrimaryThatStandsWhereItWasLeft() {
+    void shouldCountAnUnchangedOldPrimaryAsAVoterOfTheCandidate() {
         // Given
         Unsealed unsealed = unsealed(given(4, Fixtures.rule(4, "pg2", 1, "pg1", "pg3")));
 
@@ -159,7 +159,7 @@ class UnsealedTest {
      * the old primary has written since.
      */
     @Test
-    void shouldNotProveACandidateVoidWhileANodeIsUnheard() {
+    void shouldNotProveACandidateVoidWhileANodeIsUnreachable() {
         // When
         boolean leaves =
                 unsealed(given(4, OF_PG2))
@@ -178,7 +178,7 @@ class UnsealedTest {
      * for the seal.
      */
     @Test
-    void shouldNotLeaveAnythingToAPrimaryWhoseRuleNeedsACandidate() {
+    void shouldNotAllowReadoptionIfThePrimarysRuleNeedsACandidate() {
         // Given
         DurabilityRule both = Fixtures.rule(3, "pg1", 2, "pg2", "pg3");
 
@@ -196,7 +196,7 @@ class UnsealedTest {
      * before the seal.
      */
     @Test
-    void shouldLeaveAllToAPrimaryWhoseRuleNeedsACandidateKilledInMidPromotion() {
+    void shouldAllowReadoptionIfTheRuleNeedsACandidateKilledInMidPromotion() {
         // Given
         DurabilityRule both = Fixtures.rule(3, "pg1", 2, "pg2", "pg3");
 
@@ -214,7 +214,7 @@ class UnsealedTest {
      * timeline switch proves nothing.
      */
     @Test
-    void shouldNeverProveARoleVoidThatWasGivenBack() {
+    void shouldNeverProveAReadoptionVoid() {
         // Given
         DurabilityRule back = Fixtures.rule(5, "pg1", 1, "pg2", "pg3");
         Journal readopting = begun(5).in(RecoveryPhase.READOPTING).in(RecoveryPhase.ABANDONED);
@@ -252,7 +252,7 @@ class UnsealedTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void shouldWidenARuleToAllThatMayVote(int n) {
+    void shouldWidenARuleToAllEligibleVoters(int n) {
         // Given
         DurabilityRule rule = Fixtures.rule(4, "pg2", n, "pg3", "pg4");
 

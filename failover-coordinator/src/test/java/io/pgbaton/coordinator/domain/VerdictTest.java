@@ -24,7 +24,7 @@ class VerdictTest {
         "split-brain, false, false",
         "inconclusive, false, false"
     })
-    void shouldConvictOnTwoVerdictsAndKeepFourInOrder(
+    void shouldTreatTwoVerdictsAsFailedAndFourAsServing(
             String label, boolean convicts, boolean serves) {
         // Given
         List<Verdict> all =

@@ -61,7 +61,7 @@ class VerdictTransitionsTest {
     }
 
     @Test
-    void shouldGoFromVerdictToVerdictAsTheSpecificationHasIt() throws IOException {
+    void shouldChangeVerdictsAsSpecified() throws IOException {
         // When
         SortedSet<String> specified = specification();
 
@@ -80,7 +80,7 @@ class VerdictTransitionsTest {
      * At least two reports must change to turn a healthy primary into a failed one, or the reverse.
      */
     @Test
-    void shouldNeitherConvictNorAcquitByOneWord() {
+    void shouldNotFlipBetweenHealthyAndFailedOnOneReport() {
         assertThat(TAKEN)
                 .contains("suspected -> dead", "unreachable-from -> silent")
                 .doesNotContain("healthy -> dead", "healthy -> silent")

@@ -23,7 +23,7 @@ class VetoCommandTest {
     }
 
     @Test
-    void shouldNameNoneWhereNoOrderAnswersIt() {
+    void shouldNameNoCommandIfNoRequestResolvesTheRefusal() {
         // Given
         Set<Veto> others =
                 EnumSet.complementOf(

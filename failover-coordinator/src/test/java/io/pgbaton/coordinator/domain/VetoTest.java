@@ -11,7 +11,7 @@ class VetoTest {
 
     /** {@code pgbaton node prepare} compares the stored refusal with this label. */
     @Test
-    void shouldCallItAsTheStoreDoesWhenTooFewAreReachable() {
+    void shouldUseTheLabelStoredInEtcdWhenTooFewAreReachable() {
         // When
         String label = Veto.TOO_FEW_REACHABLE.label();
 
@@ -21,7 +21,7 @@ class VetoTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldNameEachVetoForMetricsAndPeople(Veto veto) {
+    void shouldNameEachVetoForMetricsAndOperators(Veto veto) {
         // When
         String label = veto.label();
 

@@ -63,7 +63,7 @@ class IdentityRecordsTest {
     }
 
     @Test
-    void shouldNotUndoAnOverrideThatCameInBetween() {
+    void shouldNotUndoAConcurrentOverride() {
         // Given
         KnownServers basis = known();
         store.put(

@@ -43,7 +43,7 @@ class RouteChoiceTest {
 
     /** Debian maps a host's own name to 127.0.1.1, and the coordinator may run on that host. */
     @Test
-    void shouldNotUseAnAddressThatLeadsTheStandbyToItself() throws NodeException {
+    void shouldNotUseAnAddressThatPointsTheStandbyToItself() throws NodeException {
         // Given
         network.put("127.0.1.1", new Answer(OTHER, "127.0.1.1"));
         List.of(NAME, "10.0.0.1")
@@ -65,7 +65,7 @@ class RouteChoiceTest {
     }
 
     @Test
-    void shouldKeepTheRouteWhileTheNameLeadsToAnotherServer() throws NodeException {
+    void shouldKeepTheRouteWhileTheNameResolvesToAnotherServer() throws NodeException {
         // Given
         network.put("10.0.0.1", new Answer(TARGET, "10.0.0.1"));
         List.of(NAME, "10.0.0.9")

@@ -54,7 +54,7 @@ class JournalBookTest {
 
     /** The caller's copy of the journal may be older than the one in etcd. */
     @Test
-    void shouldRefuseAPhaseThatMayNotFollowTheOneInTheStore() {
+    void shouldRefuseAPhaseThatMayNotFollowTheOneInEtcd() {
         // Given
         book.load();
         Journal revoking = fixture.begin();
@@ -67,7 +67,7 @@ class JournalBookTest {
     }
 
     @Test
-    void shouldBeginWithTheFirstEpochWhereNothingIsOnRecord() {
+    void shouldBeginWithTheFirstEpochIfNoneIsRecorded() {
         // Given
         book.load();
 
@@ -80,7 +80,7 @@ class JournalBookTest {
 
     /** An abandoned epoch stays in etcd, and its number is never reused. */
     @Property
-    void shouldBeginAboveAllOnRecord(
+    void shouldBeginAboveAllRecordedEpochs(
             @ForAll @Size(max = 6) List<@IntRange(min = 1, max = 2000) Integer> epochs) {
         // Given
         MemoryStore other = new MemoryStore();
@@ -121,7 +121,7 @@ class JournalBookTest {
     }
 
     @Test
-    void shouldNotWriteWhatIsItsOwnAlready() {
+    void shouldNotWriteWhenTakingOverItsOwnJournal() {
         // Given
         book.load();
         Journal mine = fixture.begin();
@@ -139,7 +139,7 @@ class JournalBookTest {
      * candidate is armed.
      */
     @Test
-    void shouldPutTheCandidatesRuleOnRecordWithTheChoice() {
+    void shouldRecordTheCandidatesRuleWhenTheCandidateIsChosen() {
         // Given
         book.load();
         Journal chosen = fixture.begin().choosing(candidate(), Map.of());
@@ -153,7 +153,7 @@ class JournalBookTest {
     }
 
     @Test
-    void shouldKeepTheRuleOnRecordWhileThePhasesGoOn() {
+    void shouldKeepTheRecordedRuleAcrossPhases() {
         // Given
         book.load();
         Journal chosen = book.write(fixture.begin().choosing(candidate(), Map.of()));
@@ -187,7 +187,7 @@ class JournalBookTest {
     /** I14: a journal must be open at every moment, or a fenced primary could be left behind. */
     @ParameterizedTest
     @EnumSource
-    void shouldGiveAnEpochUpAndOwnTheNextAtOnce(MemoryStore.Fault fault) {
+    void shouldAbandonAnEpochAndOpenTheNextAtomically(MemoryStore.Fault fault) {
         // Given
         book.load();
         Journal chosen = book.write(fixture.begin().choosing(candidate(), Map.of()));
@@ -219,7 +219,7 @@ class JournalBookTest {
     }
 
     @Test
-    void shouldPutAReadoptionOnRecord() {
+    void shouldRecordAReadoption() {
         // Given
         book.load();
         Journal readopting = fixture.begin().in(RecoveryPhase.READOPTING);
@@ -248,7 +248,7 @@ class JournalBookTest {
     }
 
     @Test
-    void shouldAdoptWithAFirstEpochOnRecord() {
+    void shouldRecordAFirstEpochOnAdoption() {
         // Given
         book.load();
 
@@ -262,7 +262,7 @@ class JournalBookTest {
     }
 
     @Test
-    void shouldNotAdoptWhatAnotherAdopted() {
+    void shouldNotAdoptAClusterThatAnotherDeciderAdopted() {
         // Given
         book.load();
         store.put(Key.topology(CLUSTER), topology(2));

@@ -35,7 +35,7 @@ class JournalCommitTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldApplyOnceWhateverBecomesOfTheAnswer(MemoryStore.Fault fault) {
+    void shouldApplyAChangeOnceWhateverHappensToTheResponse(MemoryStore.Fault fault) {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
         book.load();
@@ -53,7 +53,7 @@ class JournalCommitTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldGoOnAfterALostAnswer(MemoryStore.Fault fault) {
+    void shouldContinueAfterALostResponse(MemoryStore.Fault fault) {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
         book.load();
@@ -69,7 +69,7 @@ class JournalCommitTest {
     }
 
     @Test
-    void shouldReadBackAgainWhileTheStoreIsSilent() {
+    void shouldRetryTheReadBackWhileEtcdIsUnresponsive() {
         // Given
         book.load();
         store.fail(MemoryStore.Fault.ANSWER_LOST);
@@ -84,7 +84,7 @@ class JournalCommitTest {
     }
 
     @Test
-    void shouldGiveUpWithTheLeaseWhileTheStoreIsSilent() {
+    void shouldStopWhenTheLeaseEndsWhileEtcdIsUnresponsive() {
         // Given
         book.load();
         store.fail(MemoryStore.Fault.LOST);
@@ -108,7 +108,7 @@ class JournalCommitTest {
     }
 
     @Test
-    void shouldThrowAtLastWhenNothingIsEverWritten() {
+    void shouldEventuallyThrowIfNoWriteSucceeds() {
         // Given
         book.load();
         store.fail(
@@ -147,7 +147,7 @@ class JournalCommitTest {
     }
 
     @Test
-    void shouldDeleteOnlyWhatIsThere() {
+    void shouldDeleteOnlyExistingKeys() {
         // Given
         book.load();
 
@@ -159,7 +159,7 @@ class JournalCommitTest {
     }
 
     @Test
-    void shouldFindADeletionDoneWhoseAnswerWasLost() {
+    void shouldDetectACompletedDeletionWhoseResponseWasLost() {
         // Given
         book.load();
         book.notices().suspicion(new Suspicion(Epoch.FIRST, "pg1", NOW, List.of("a")), 0);
@@ -174,7 +174,7 @@ class JournalCommitTest {
     }
 
     @Test
-    void shouldStillDeleteAfterAReadWithoutAnswer() {
+    void shouldStillDeleteAfterAnUnansweredRead() {
         // Given
         book.load();
         book.notices().suspicion(new Suspicion(Epoch.FIRST, "pg1", NOW, List.of("a")), 0);

@@ -30,7 +30,7 @@ class JournalSealTest {
     private final JournalBook book = fixture.book;
 
     @Test
-    void shouldSealAllAtOnce() {
+    void shouldSealAtomically() {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
         book.load();
@@ -66,7 +66,7 @@ class JournalSealTest {
 
     /** Operators also write the hold, so the seal must not rely on an earlier read of it. */
     @Test
-    void shouldNotSealOverAHoldThatPeopleChangedMeanwhile() {
+    void shouldNotSealOverAHoldThatAnOperatorChangedMeanwhile() {
         // Given
         book.load();
         Journal done = done(fixture.begin());
@@ -98,7 +98,7 @@ class JournalSealTest {
     }
 
     @Test
-    void shouldKeepAHoldOfPeopleThatLastsForEver() {
+    void shouldKeepAnOperatorsIndefiniteHold() {
         // Given
         Hold theirs = hold(Hold.Kind.OPERATOR, null);
         store.put(Key.hold(CLUSTER), theirs);
@@ -114,7 +114,7 @@ class JournalSealTest {
     }
 
     @Test
-    void shouldKeepAHoldOfPeopleThatLastsLonger() {
+    void shouldKeepAnOperatorsLongerHold() {
         // Given
         Hold theirs = hold(Hold.Kind.OPERATOR, NOW.plusSeconds(901));
         store.put(Key.hold(CLUSTER), theirs);
@@ -129,7 +129,7 @@ class JournalSealTest {
     }
 
     @Test
-    void shouldReplaceAShorterHoldByOneWithoutAnEnd() {
+    void shouldReplaceAShorterHoldWithAnIndefiniteOne() {
         // Given
         store.put(Key.hold(CLUSTER), hold(Hold.Kind.OPERATOR, NOW.plusSeconds(901)));
         book.load();
@@ -144,7 +144,7 @@ class JournalSealTest {
     }
 
     @Test
-    void shouldKnowWhetherPeopleChangedTheHold() {
+    void shouldDetectWhetherAnOperatorChangedTheHold() {
         // Given
         Hold hold = hold(Hold.Kind.OPERATOR, null);
         boolean without = book.requests().knows(view(null, null));

@@ -54,7 +54,7 @@ class JournalSwitchoverTest {
     }
 
     @Test
-    void shouldBeginNothingForARequestThatWasTakenBackMeanwhile() {
+    void shouldBeginNothingForARequestThatWasCanceledMeanwhile() {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
         store.put(Key.switchover(CLUSTER), request());
@@ -70,7 +70,7 @@ class JournalSwitchoverTest {
     }
 
     @Test
-    void shouldGoOnAsAFailoverWhenASwitchoversCandidateIsGivenUp() {
+    void shouldContinueAsAFailoverWhenASwitchoversCandidateIsAbandoned() {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
         store.put(Key.switchover(CLUSTER), request());
@@ -90,7 +90,7 @@ class JournalSwitchoverTest {
     }
 
     @Test
-    void shouldSeeThatSomebodyAskedForASwitchover() {
+    void shouldDetectASwitchoverRequest() {
         // Given
         book.load();
         long revision = store.put(Key.switchover(CLUSTER), request()).revision();

@@ -31,7 +31,7 @@ class PodDoorsTest {
      * updated.
      */
     @Test
-    void shouldGoOnAfterAnErrorThatNobodyForesaw() {
+    void shouldContinueAfterAnUnexpectedException() {
         // Given
         Pods pods = new Pods();
         AlertBoard alerts = new AlertBoard(fixture.store, "orders", null, event -> {});

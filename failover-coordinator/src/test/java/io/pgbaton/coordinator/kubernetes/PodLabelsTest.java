@@ -19,7 +19,7 @@ class PodLabelsTest {
     private final PodLabels labels = new PodLabels(() -> nanos);
 
     @Test
-    void shouldNameTheRolesAndTheDoorForReads() {
+    void shouldLabelTheRolesAndTheReadEndpoint() {
         assertThat(labels.of(node("pg1", NodeRole.PRIMARY, "why"), false, NONE))
                 .isEqualTo(new Labels("primary", false));
         assertThat(labels.of(node("pg2", NodeRole.STANDBY, null), false, NONE)).isEqualTo(READS);
@@ -28,7 +28,7 @@ class PodLabelsTest {
     }
 
     @Test
-    void shouldLeaveAStandbyInThatChangesOverToTheNextPrimary() {
+    void shouldKeepAStandbyInTheServiceWhileItSwitchesToTheNextPrimary() {
         // Given
         NodeLine stops = node("pg2", NodeRole.STANDBY, "it does not stream");
         assertThat(labels.of(stops, true, READS)).isEqualTo(READS);
@@ -42,7 +42,7 @@ class PodLabelsTest {
 
     /** Reads on an old primary may return data that was never acknowledged. */
     @Test
-    void shouldTakeAnOldPrimaryOutAtOnce() {
+    void shouldRemoveAnOldPrimaryFromTheServiceImmediately() {
         // Given
         Labels served = new Labels("primary", true);
 

@@ -45,7 +45,7 @@ class BranchesTest {
     private static final Map<Integer, ClusterSpec> SPECS = new HashMap<>();
 
     @Test
-    void I5_shouldChooseALogWithEveryAcknowledgedCommit() {
+    void I5_shouldChooseACandidateWithEveryAcknowledgedCommit() {
         // Given
         int superseded = 0;
         int undecided = 0;
@@ -67,7 +67,7 @@ class BranchesTest {
 
     /** Shows that V13 occurs without its fix. */
     @Test
-    void shouldLoseACommitByPositionsAlone() {
+    void shouldLoseACommitIfOnlyWalPositionsAreCompared() {
 
         assertThat(
                         IntStream.range(0, 100_000)

@@ -42,7 +42,7 @@ class CounterexamplesTest {
      * then restarts.
      */
     @Test
-    void shouldEndWhatAnEarlierDeciderHasSent() {
+    void shouldTerminateStatementsSentByAnEarlierDecider() {
         lostWithout(
                 FOUR,
                 scenario -> {
@@ -102,7 +102,7 @@ class CounterexamplesTest {
      * {@code primary_conninfo}.
      */
     @Test
-    void shouldNotTakeAnEmptyViewForARevocation() {
+    void shouldNotTreatAMissingWalReceiverAsARevocation() {
         lostWithout(
                 FOUR.lagging(WorldSetup.Lag.STARTUP),
                 scenario -> {
@@ -122,7 +122,7 @@ class CounterexamplesTest {
      * V5: a session on x has reloaded the configuration, but the postmaster has not yet [T12, T13].
      */
     @Test
-    void shouldNotTakeASessionsWordForThePostmaster() {
+    void shouldNotTreatASessionsReloadAsThePostmastersReload() {
         lostWithout(
                 FOUR,
                 scenario -> {
@@ -157,7 +157,7 @@ class CounterexamplesTest {
      * no longer a voter.
      */
     @Test
-    void shouldWriteAMarkerBeforeARuleIsInForce() {
+    void shouldWriteAMarkerBeforeARuleBecomesCurrent() {
         lostWithout(
                 FOUR,
                 scenario -> {
@@ -189,7 +189,7 @@ class CounterexamplesTest {
      * WAL.
      */
     @Test
-    void shouldFenceBeforeTheEndIsRead() {
+    void shouldFenceBeforeTheEndOfWalIsRead() {
         lostInASwitchover(Fix.STANDSTILL_FENCES);
     }
 
@@ -221,7 +221,7 @@ class CounterexamplesTest {
      * it.
      */
     @Test
-    void shouldNotTakeWritableForPromoted() {
+    void shouldNotTreatAWritableNodeAsPromoted() {
         lostWithout(
                 WorldSetup.of(4, 2),
                 scenario -> {
@@ -258,7 +258,7 @@ class CounterexamplesTest {
 
     /** V12: only x has a commit, and an old copy of x responds at x's address. */
     @Test
-    void I16_shouldNotTakeACopyForTheNode() {
+    void I16_shouldNotMistakeACopyForTheNode() {
         lostWithout(
                 WorldSetup.of(4, 1).withCopies(),
                 scenario -> {

@@ -24,7 +24,7 @@ class DeadEndsTest {
      * must be re-adopted.
      */
     @Test
-    void shouldTakeTheOldPrimaryBack() {
+    void shouldReadoptTheOldPrimary() {
         closedWithout(
                 WorldSetup.of(3, 1).withEarlyFence(),
                 scenario -> {
@@ -39,7 +39,7 @@ class DeadEndsTest {
      * rebuild that voter before the seal, so it is disabled too.
      */
     @Test
-    void shouldHandOverAllThatWasFlushed() {
+    void shouldHandOverAllFlushedWal() {
         closedWithout(
                 WorldSetup.of(3, 2),
                 scenario -> {
@@ -56,7 +56,7 @@ class DeadEndsTest {
 
     /** H7: the candidate was killed in mid-promotion, and can never become the primary. */
     @Test
-    void shouldGiveUpACandidateThatWasKilledInMidPromotion() {
+    void shouldAbandonACandidateThatWasKilledInMidPromotion() {
         closedWithout(
                 WorldSetup.of(4, 2),
                 DeadEndsTest::killedInMidPromotion,
@@ -66,7 +66,7 @@ class DeadEndsTest {
 
     /** H8: a recovery stops after the old primary was fenced, and no decider continues it. */
     @Test
-    void shouldGoOnWithAnOpenJournal() {
+    void shouldResumeAnOpenJournal() {
         closedWithout(
                 WorldSetup.of(3, 1).withEarlyFence(),
                 scenario -> {
@@ -82,7 +82,7 @@ class DeadEndsTest {
      * running.
      */
     @Test
-    void shouldGiveTheRoleBackWhenAPromotedCandidateIsLostForGood() {
+    void shouldReadoptTheOldPrimaryWhenAPromotedCandidateIsPermanentlyLost() {
         closedWithout(
                 WorldSetup.of(3, 1),
                 scenario -> {
@@ -98,7 +98,7 @@ class DeadEndsTest {
      * prepare}.
      */
     @Test
-    void shouldGiveTheRoleBackToAPredecessorThatWasDown() {
+    void shouldReadoptAnOldPrimaryThatWasDown() {
         closedWithout(
                 WorldSetup.of(3, 1),
                 scenario -> {
@@ -112,7 +112,7 @@ class DeadEndsTest {
 
     /** H3: the only voter of the new rule is permanently lost, but other nodes are available. */
     @Test
-    void shouldTryAnotherRuleWhenTheNewRulesVoterIsLostForGood() {
+    void shouldTryAnotherRuleWhenTheNewRulesVoterIsPermanentlyLost() {
         closedWithout(
                 WorldSetup.of(3, 1),
                 scenario -> {
@@ -125,7 +125,7 @@ class DeadEndsTest {
 
     /** H4: the candidate is permanently lost. w had followed it, and has all its WAL. */
     @Test
-    void shouldPromoteADescendantOfACandidateThatIsLostForGood() {
+    void shouldPromoteADescendantOfAPermanentlyLostCandidate() {
         closedWithout(
                 WorldSetup.of(3, 1),
                 scenario -> {
@@ -170,7 +170,7 @@ class DeadEndsTest {
      * into a standby. The fix for H5 would rebuild it before the seal, so it is disabled too.
      */
     @Test
-    void shouldMakeWhoWasKilledInMidPromotionAStandbyAgain() {
+    void shouldTurnANodeKilledInMidPromotionBackIntoAStandby() {
         closedWithout(
                 WorldSetup.of(3, 2),
                 scenario -> {
@@ -206,7 +206,7 @@ class DeadEndsTest {
      * of the old primary.
      */
     @Test
-    void shouldRebuildWhoWasKilledInMidPromotionAndStarted() {
+    void shouldRebuildANodeThatWasKilledInMidPromotionAndRestarted() {
         closedWithout(
                 WorldSetup.of(3, 2),
                 DeadEndsTest::killedInMidPromotion,
@@ -219,7 +219,7 @@ class DeadEndsTest {
      * without {@code node prepare}.
      */
     @Test
-    void shouldNotAskForTheVotersOfACandidateThatNobodyWasSentTo() {
+    void shouldNotRequireTheVotersOfACandidateThatNoStandbyWasRepointedTo() {
         closedWithout(
                 WorldSetup.of(4, 2),
                 scenario -> {
@@ -235,7 +235,7 @@ class DeadEndsTest {
 
     /** H7, when no other node may be promoted: the old primary is re-adopted. */
     @Test
-    void shouldGiveUpTheCandidateOfThreeNodesThatWasKilledInMidPromotion() {
+    void shouldAbandonACandidateKilledInMidPromotionInAThreeNodeCluster() {
         closedWithout(
                 WorldSetup.of(3, 1),
                 DeadEndsTest::killedInMidPromotion,
@@ -247,7 +247,7 @@ class DeadEndsTest {
      * H9: the candidate was promoted but rejects every standby, and the old primary is unchanged.
      */
     @Test
-    void shouldGiveTheRoleBackWhereNobodyCanFollowTheCandidate() {
+    void shouldReadoptTheOldPrimaryIfNoStandbyCanFollowTheCandidate() {
         closedWithout(
                 WorldSetup.of(3, 1).shut("v"),
                 scenario -> scenario.begin(Task.What.SWITCH_OVER, "v").run(),
@@ -260,7 +260,7 @@ class DeadEndsTest {
      * acknowledged.
      */
     @Test
-    void shouldStayClosedWhenACandidateAndItsVotersAreLost() {
+    void shouldStayUnavailableWhenACandidateAndItsVotersAreLost() {
         closed(
                 WorldSetup.of(3, 1),
                 scenario -> {

@@ -28,7 +28,7 @@ class FormerPrimaryTest {
      * is lost before the seal. Only p then has the commits that v acknowledged.
      */
     @Test
-    void shouldAskAnOldPrimaryThatFollowedALostCandidate() {
+    void shouldTreatAnOldPrimaryThatFollowedALostCandidateAsAVoter() {
         // Given
         Scenario scenario = followed();
 
@@ -47,7 +47,7 @@ class FormerPrimaryTest {
      * time.
      */
     @Test
-    void shouldLoseNothingWhateverHappensThen() {
+    void shouldLoseNoCommitUnderRandomLaterEvents() {
         // Given
         Scenario scenario =
                 followed().event(Move.Event.KILLED, "v").deposed(RunningTask.State.STOPPED);

@@ -44,7 +44,7 @@ class ModelDeciderTest {
     }
 
     @Test
-    void shouldRecoverWhereTheDryCheckPasses() {
+    void shouldRecoverIfThePreflightCheckPasses() {
         // Given
         Scenario scenario = Scenario.in(FOUR);
 
@@ -56,7 +56,7 @@ class ModelDeciderTest {
     }
 
     @Test
-    void shouldNotRecoverWhereTooFewAreReachable() {
+    void shouldNotRecoverIfTooFewNodesAreReachable() {
         // Given
         Scenario scenario = Scenario.in(FOUR);
 
@@ -74,7 +74,7 @@ class ModelDeciderTest {
      * alongside it.
      */
     @Test
-    void shouldGoOnWithAnOpenJournalBeforeAnythingElse() {
+    void shouldResumeAnOpenJournalBeforeAnythingElse() {
         // Given
         Scenario scenario = Scenario.in(FOUR).detached("x");
 
@@ -88,7 +88,7 @@ class ModelDeciderTest {
     }
 
     @Test
-    void shouldGiveUpACandidateThatIsGone() {
+    void shouldAbandonALostCandidate() {
         // Given
         Scenario scenario = Scenario.in(FOUR);
 
@@ -105,7 +105,7 @@ class ModelDeciderTest {
      * fenced.
      */
     @Test
-    void shouldKeepOrderInTheOrderOfARound() {
+    void shouldRunMaintenanceTasksInTheOrderOfARound() {
         // Given
         Scenario scenario = Scenario.in(WorldSetup.of(4, 1));
 

@@ -43,7 +43,7 @@ class PhaseTransitionsTest {
     }
 
     @Test
-    void shouldAllowWhatTheSpecificationHas() throws IOException {
+    void shouldAllowTheSpecifiedTransitions() throws IOException {
         // Given
         SortedSet<String> allowed = new TreeSet<>();
 

@@ -24,7 +24,7 @@ class SiteCounterexamplesTest {
      * promotes X.
      */
     @Test
-    void I15_shouldAskEveryFarNode() {
+    void I15_shouldQueryEveryRemoteNode() {
         // Given
         Function<Scenario, Scenario> history =
                 s -> {
@@ -44,7 +44,7 @@ class SiteCounterexamplesTest {
      * baton.
      */
     @Test
-    void I15_shouldKeepTheWritesByPromises() {
+    void I15_shouldKeepTheActiveRoleByRaisingPromises() {
         // Given
         Function<Scenario, Scenario> history =
                 s -> {
@@ -65,7 +65,7 @@ class SiteCounterexamplesTest {
      * journal, and re-adopts P.
      */
     @Test
-    void I15_shouldSayGivingBeforeTheBaton() {
+    void I15_shouldJournalGivingBeforeWritingTheBaton() {
         // Given
         Function<Scenario, Scenario> history =
                 s -> {
@@ -79,7 +79,7 @@ class SiteCounterexamplesTest {
     }
 
     @Test
-    void I15_shouldMoveTheWritesAndBack() {
+    void I15_shouldSwitchSitesAndSwitchBack() {
         // Given
         Scenario there = Scenario.in(WorldSetup.twoSites(3)).event(Move.Event.COMMITS, "p");
 
@@ -97,7 +97,7 @@ class SiteCounterexamplesTest {
 
     /** The node can no longer be revoked, and its site has no old primary to re-adopt. */
     @Test
-    void shouldNeedAPersonWhereAHalfPromotedNodeStartsUnprepared() {
+    void shouldNeedAnOperatorIfAHalfPromotedNodeStartsUnprepared() {
         // Given
         Scenario s =
                 Scenario.in(WorldSetup.twoSites(3))

@@ -25,7 +25,7 @@ class SiteHistoriesTest {
     }
 
     @Test
-    void I15_shouldLoseNothingAndServeAtOneSite() {
+    void I15_shouldLoseNoCommitAndHaveOneActiveSite() {
         // Given
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS) * 6 / 10;
         List<WorldSetup> setups =

@@ -40,7 +40,7 @@ class ForcedFailoversTest {
     }
 
     @Test
-    void shouldShowWhatItWouldDoAndTouchNothing() {
+    void shouldShowWhatItWouldDoAndChangeNothing() {
         // Given
         fixture.book.requests().answer(look());
 
@@ -56,7 +56,7 @@ class ForcedFailoversTest {
     }
 
     @Test
-    void shouldBeginAnEpochByTheOrder() {
+    void shouldBeginAnEpochForTheRequest() {
         // Given
         fixture.book.requests().answer(look().accepting("2", List.of("pg3"), DeciderFixture.NOW));
 
@@ -73,7 +73,7 @@ class ForcedFailoversTest {
     }
 
     @Test
-    void shouldRefuseWhatNoOrderCanRelaxAndTellIt() {
+    void shouldRefuseAndReportWhatNoRequestCanOverride() {
         // Given
         fixture.answers("pg1", DeciderFixture.primary());
         fixture.book.requests().answer(look().accepting("2", List.of("pg3"), DeciderFixture.NOW));
@@ -96,7 +96,7 @@ class ForcedFailoversTest {
     }
 
     @Test
-    void shouldNotBeginWhatNobodyWaitsForAnyMore() {
+    void shouldNotBeginARequestThatIsNoLongerAwaited() {
         // Given
         fixture.book.requests().answer(look().accepting("2", List.of("pg3"), DeciderFixture.NOW));
         fixture.pass(Duration.ofSeconds(61));
@@ -113,7 +113,7 @@ class ForcedFailoversTest {
      * primaries.
      */
     @Test
-    void shouldWithdrawAnOrderWhenThePrimaryIsBackBeforeAnybodyWasChosen() {
+    void shouldWithdrawARequestIfThePrimaryReturnsBeforeACandidateIsChosen() {
         // Given
         fixture.book.requests().answer(look().accepting("2", List.of("pg3"), DeciderFixture.NOW));
         serve(null);
@@ -137,7 +137,7 @@ class ForcedFailoversTest {
     }
 
     @Test
-    void shouldAnswerForWhatADeciderBeforeHasExecuted() {
+    void shouldStoreTheResultOfARequestThatAPreviousDeciderExecuted() {
         // Given
         FailoverReport report =
                 new FailoverReport("pg1", "pg2", List.of(), List.of(), List.of(), 0L, 0L);

@@ -24,7 +24,7 @@ class PolicyHeldBackTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"manual", "advise"})
-    void shouldBeHeldBackByTheMode(String mode) {
+    void shouldBeBlockedByTheMode(String mode) {
         // Given
         pg1 = new WritelessPrimary("onDiskFull: switchover, mode: " + mode);
 
@@ -38,7 +38,7 @@ class PolicyHeldBackTest {
     }
 
     @Test
-    void shouldBeHeldBackByAHoldUntilItIsReleased() {
+    void shouldBeBlockedByAHoldUntilItIsReleased() {
         // Given
         pg1.fixture
                 .book
@@ -65,7 +65,7 @@ class PolicyHeldBackTest {
     }
 
     @Test
-    void shouldBeHeldBackByTheFleetsBudget() {
+    void shouldBeBlockedByTheFleetBudget() {
         // Given
         FleetLedger three = FleetLedger.EMPTY;
         for (int i = 0; i < 3; i++) {
@@ -82,7 +82,7 @@ class PolicyHeldBackTest {
     }
 
     @Test
-    void shouldWaitAMinuteAfterOneThatWasRefused() {
+    void shouldWaitAMinuteAfterARefusedSwitchover() {
         // Given
         pg1.standsAs(FULL);
         SwitchoverReport report =
@@ -118,7 +118,7 @@ class PolicyHeldBackTest {
      * failover.blockAfter}.
      */
     @Test
-    void shouldWaitAsAfterAFailoverAfterOneThatBegan() {
+    void shouldWaitForBlockAfterOnceASwitchoverHasBegun() {
         // Given
         pg1.standsAs(FULL);
         SwitchoverReport report = new SwitchoverReport("pg1", "pg2", List.of());

@@ -27,7 +27,7 @@ class PolicyServedTest {
      * verdict that triggered it.
      */
     @Test
-    void shouldBeginOnlyWhileThePrimaryIsSo() {
+    void shouldBeginOnlyWhileTheTriggeringVerdictPersists() {
         // Given
         pg1.standsAs(FULL);
 
@@ -42,7 +42,7 @@ class PolicyServedTest {
      * A switchover that could not be rolled back is not started. In this test no node is reachable.
      */
     @Test
-    void shouldNotBeginWhereANodeCannotStoreASetting() {
+    void shouldNotBeginIfANodeCannotStoreASetting() {
         // Given
         pg1.standsAs(FULL);
 

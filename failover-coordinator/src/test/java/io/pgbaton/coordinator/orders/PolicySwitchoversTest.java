@@ -20,7 +20,7 @@ class PolicySwitchoversTest {
     private WritelessPrimary pg1 = new WritelessPrimary("onDiskFull: switchover");
 
     @Test
-    void shouldAskForASwitchoverAsAPersonWould() {
+    void shouldRequestASwitchoverAsAnOperatorWould() {
         // When
         pg1.standsAs(FULL);
 
@@ -34,7 +34,7 @@ class PolicySwitchoversTest {
     }
 
     @Test
-    void shouldCountItInTheFleet() {
+    void shouldCountTheSwitchoverInTheFleetBudget() {
         // When
         pg1.standsAs(FULL);
 
@@ -44,7 +44,7 @@ class PolicySwitchoversTest {
     }
 
     @Test
-    void shouldNotAskForWhatPasses() {
+    void shouldNotRequestASwitchoverForATransientProblem() {
         // When
         pg1.lasts(FULL, SILENCE.minusMillis(1));
         pg1.lasts(new Verdict.Healthy(), SILENCE);
@@ -55,7 +55,7 @@ class PolicySwitchoversTest {
     }
 
     @Test
-    void shouldOnlyCallAPersonWhereNothingElseIsSaid() {
+    void shouldOnlyAlertIfNoPolicyApplies() {
         // When
         pg1.standsAs(new Verdict.ReadOnly());
 
@@ -80,7 +80,7 @@ class PolicySwitchoversTest {
     }
 
     @Test
-    void shouldLeaveWhatSomebodyAskedForAlone() {
+    void shouldLeaveAnOperatorsRequestAlone() {
         // Given
         pg1.fixture
                 .book

@@ -20,14 +20,14 @@ class LeaderDepartureTest {
     private Evidence evidence = seen(node(false, 3));
 
     @Test
-    void shouldLeaveClientsAloneWhileThePrimaryLeads() {
+    void shouldNotPauseClientsWhileThePrimaryIsTheLeader() {
         // When, Then
         assertThat(departure()).isEmpty();
     }
 
     /** While Patroni is paused or in failsafe mode, a healthy primary may have no leader key. */
     @Test
-    void shouldNotMissTheKeyAloneWhileThePrimaryWrites() {
+    void shouldIgnoreAMissingLeaderKeyWhileThePrimaryAcceptsWrites() {
         // Given
         patroni.keys.remove("leader");
 
@@ -36,7 +36,7 @@ class LeaderDepartureTest {
     }
 
     @Test
-    void shouldFollowWhereSomebodyElseLeads() {
+    void shouldDetectThatAnotherMemberIsTheLeader() {
         // Given
         patroni.keys.put("leader", "pg2");
 
@@ -46,7 +46,7 @@ class LeaderDepartureTest {
     }
 
     @Test
-    void shouldHoldClientsBackAsSoonAsPatroniIsAsked() {
+    void shouldPauseClientsAsSoonAsPatroniReceivesARequest() {
         // Given
         patroni.keys.put("failover", MOVE);
 
@@ -55,7 +55,7 @@ class LeaderDepartureTest {
     }
 
     @Test
-    void shouldNotHoldClientsBackForWhatAPausedPatroniDoesNot() {
+    void shouldNotPauseClientsForARequestThatAPausedPatroniIgnores() {
         // Given
         patroni.keys.put("failover", MOVE);
         patroni.keys.put("config", "{\"pause\":true}");
@@ -65,7 +65,7 @@ class LeaderDepartureTest {
     }
 
     @Test
-    void shouldHoldClientsBackWhileADeadPrimaryStillHasTheKey() {
+    void shouldPauseClientsWhileADeadPrimaryStillHasTheLeaderKey() {
         // Given
         verdict = new Verdict.Dead();
         evidence = seen(null);
@@ -75,7 +75,7 @@ class LeaderDepartureTest {
     }
 
     @Test
-    void shouldSeeThatThePrimaryGaveTheLeadBack() {
+    void shouldDetectThatThePrimaryReleasedTheLeaderKey() {
         // Given
         patroni.keys.remove("leader");
         evidence = seen(node(true, 3));
@@ -86,7 +86,7 @@ class LeaderDepartureTest {
     }
 
     @Test
-    void shouldSeeAPromotionInPlace() {
+    void shouldDetectAPromotionInPlace() {
         // Given
         evidence = seen(node(false, 4));
 

@@ -43,7 +43,7 @@ class PatroniEngineTest {
     }
 
     @Test
-    void shouldTellWhyClientsWaitUntilTheLeaderIsProven() {
+    void shouldReportWhyClientsWaitUntilTheLeaderIsVerified() {
         // Given
         fixture.patroni("members/pg2", DeciderFixture.member("10.0.0.2"));
         fixture.patroni("members/pg3", DeciderFixture.member("10.0.0.3"));
@@ -105,7 +105,7 @@ class PatroniEngineTest {
 
     /** A paused Patroni never elects a new leader, so waiting before the alert would not help. */
     @Test
-    void shouldSayAtOnceWhatEndsAPauseInWhichThePrimaryDied() {
+    void shouldReportTheRemedyImmediatelyIfThePrimaryDiesWhilePatroniIsPaused() {
         // Given
         fixture.patroni("members/pg2", DeciderFixture.member("10.0.0.2"));
         fixture.patroni("config", "{\"pause\":true}");

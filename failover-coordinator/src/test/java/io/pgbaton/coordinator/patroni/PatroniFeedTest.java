@@ -24,12 +24,12 @@ class PatroniFeedTest {
         "/,             shop, /shop/",
         "/service/shop, 0,    /service/shop/0/",
     })
-    void shouldLookWherePatroniWrites(String namespace, String scope, String prefix) {
+    void shouldReadTheKeyPrefixThatPatroniWrites(String namespace, String scope, String prefix) {
         assertThat(feed(namespace, scope).prefix()).isEqualTo(prefix);
     }
 
     @Test
-    void shouldSayHowToDeclareTheGroupsOfCitus() {
+    void shouldExplainHowToDeclareCitusGroups() {
         // Given
         store.put(new Key<>("/service/shop/0/leader", RawValue.class), new RawValue("pg1"));
         store.put(new Key<>("/service/shop/1/leader", RawValue.class), new RawValue("pg4"));
@@ -48,7 +48,7 @@ class PatroniFeedTest {
 
     /** pgbaton may be allowed to read its own keys, but not Patroni's. */
     @Test
-    void shouldSayWhichRightItLacks() {
+    void shouldReportTheMissingPermission() {
         // Given
         store.away(new StoreRefuses("10.0.0.1:2379 answers: etcdserver: permission denied", null));
 

@@ -18,12 +18,12 @@ class PatroniFitnessTest {
     private final PatroniKeys patroni = new PatroniKeys();
 
     @Test
-    void shouldFindNothingWhereAllIsWell() {
+    void shouldFindNoProblemInAHealthyCluster() {
         assertThat(found()).isEmpty();
     }
 
     @Test
-    void shouldSayWhatEndsAPause() {
+    void shouldExplainHowToResumeAPausedPatroni() {
         // Given
         patroni.keys.put("config", "{\"ttl\":20,\"pause\":true}");
 
@@ -37,7 +37,7 @@ class PatroniFitnessTest {
     }
 
     @Test
-    void shouldNameWhatWaitsForARestart() {
+    void shouldReportPendingRestarts() {
         // Given
         patroni.member(
                 "pg2",
@@ -55,7 +55,7 @@ class PatroniFitnessTest {
     }
 
     @Test
-    void shouldTellThatNobodyElseMayLead() {
+    void shouldReportThatNoOtherMemberMayBecomeLeader() {
         // Given
         patroni.member("pg2", "replica", "streaming", ",\"tags\":{\"nofailover\":true}");
         patroni.keys.remove("members/pg3");
@@ -70,7 +70,7 @@ class PatroniFitnessTest {
     }
 
     @Test
-    void shouldAskForAnotherMemberWhereNoneRuns() {
+    void shouldRecommendAnotherMemberIfNoOtherIsRunning() {
         // Given
         patroni.keys.remove("members/pg2");
         patroni.keys.remove("members/pg3");
@@ -84,7 +84,7 @@ class PatroniFitnessTest {
     }
 
     @Test
-    void shouldNameTheMemberWhoseApiAloneIsAway() {
+    void shouldNameAMemberIfOnlyItsApiIsUnreachable() {
         assertThat(PatroniFitness.silent(Map.of("pg1", true, "pg2", false)))
                 .singleElement()
                 .extracting(Defect::node)
@@ -94,13 +94,13 @@ class PatroniFitnessTest {
     }
 
     @Test
-    void shouldForetellWhomPatroniWouldLetLead() {
+    void shouldPredictWhichMembersPatroniWouldPromote() {
         assertThat(succession("pg2")).isEqualTo(new Forecast.Succession.Of(List.of("pg2")));
     }
 
     /** Only a synchronous standby has every acknowledged commit. */
     @Test
-    void shouldForetellThatNobodyWouldLead() {
+    void shouldPredictThatNoMemberWouldBePromoted() {
         // When
         Forecast.Succession next = succession("pg3");
 
@@ -112,7 +112,7 @@ class PatroniFitnessTest {
     }
 
     @Test
-    void shouldForetellThatAPauseKeepsPatroniBack() {
+    void shouldPredictThatAPausedPatroniWouldNotFailOver() {
         // Given
         patroni.keys.put("config", "{\"pause\":true}");
 

@@ -28,7 +28,7 @@ class PatroniHttpTest {
      * switchover.
      */
     @Test
-    void shouldKnowThatNothingWasAskedWithoutAConnection() {
+    void shouldKnowThatNoRequestWasSentWithoutAConnection() {
         // When
         Answer refused = PatroniHttp.failed(API, new ConnectException());
         Answer dropped =
@@ -45,7 +45,7 @@ class PatroniHttpTest {
     /** Clients are paused during the request, and Patroni may already have accepted it. */
     @ParameterizedTest
     @EnumSource
-    void shouldNotWaitForAMemberThatDiesInTheMidstOfItsAnswer(RudeServer.Manner manner)
+    void shouldNotWaitForAMemberThatDiesDuringItsResponse(RudeServer.Manner manner)
             throws IOException {
         try (RudeServer member = new RudeServer(manner)) {
             // When
@@ -59,7 +59,7 @@ class PatroniHttpTest {
     }
 
     @Test
-    void shouldKnowWhetherAMemberAnswersAnything() throws IOException {
+    void shouldDetectWhetherAMemberRespondsAtAll() throws IOException {
         // Given
         HttpServer member =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -83,7 +83,7 @@ class PatroniHttpTest {
         "403, Access is denied,            restapi.allowlist",
         "403, client certificate required, set spec.patroni.certificate and key"
     })
-    void shouldTellAWrongLoginFromWhatElseKeepsItOut(int status, String said, String advice)
+    void shouldDistinguishAWrongLoginFromOtherAccessErrors(int status, String said, String advice)
             throws IOException {
         // Given
         HttpServer member =

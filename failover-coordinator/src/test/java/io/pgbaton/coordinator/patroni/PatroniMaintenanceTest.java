@@ -30,7 +30,7 @@ class PatroniMaintenanceTest {
     private final PatroniMaintenance maintenance = maintenance();
 
     @Test
-    void shouldCallAPersonOnceNoStandbyHasBeenSynchronousForAWhile() {
+    void shouldAlertOnceNoStandbyHasBeenSynchronousForAWhile() {
         // Given
         config("{\"synchronous_mode\":true}");
 
@@ -61,7 +61,7 @@ class PatroniMaintenanceTest {
 
     /** Patroni briefly has no synchronous standby after each failover or switchover. */
     @Test
-    void shouldNotAddUpTheMomentsAfterTwoRoleChanges() {
+    void shouldNotAddUpTheBriefGapsAfterTwoRoleChanges() {
         // Given
         config("{\"synchronous_mode\":true}");
         keep();
@@ -79,7 +79,7 @@ class PatroniMaintenanceTest {
 
     /** In strict mode writes wait, so no acknowledged commit exists only on the primary. */
     @Test
-    void shouldLeaveItToNoWritesWhereCommitsWaitForAStandby() {
+    void shouldDeferToTheNoWritesAlertIfCommitsWaitForAStandby() {
         // Given
         config("{\"synchronous_mode\":true,\"synchronous_mode_strict\":true}");
 

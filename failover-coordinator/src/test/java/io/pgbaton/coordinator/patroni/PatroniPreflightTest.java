@@ -34,7 +34,7 @@ class PatroniPreflightTest {
     }
 
     @Test
-    void shouldPickWhoIsFarthestWhereNobodyIsSynchronous() {
+    void shouldPickTheMostAdvancedStandbyIfNoneIsSynchronous() {
         // Given
         patroni.keys.remove("sync");
 
@@ -43,7 +43,7 @@ class PatroniPreflightTest {
     }
 
     @Test
-    void shouldSayWhyAMemberCannotLead() {
+    void shouldReportWhyAMemberCannotBecomeLeader() {
         // Given
         patroni.keys.put("sync", "{\"leader\":\"pg1\",\"sync_standby\":\"pg2,pg3\"}");
         patroni.member("pg3", "replica", "streaming", ",\"tags\":{\"nofailover\":true}");
@@ -58,7 +58,7 @@ class PatroniPreflightTest {
     }
 
     @Test
-    void shouldNotAskAPausedPatroni() {
+    void shouldNotRequestASwitchoverFromAPausedPatroni() {
         // Given
         patroni.keys.put("config", "{\"pause\":true}");
 

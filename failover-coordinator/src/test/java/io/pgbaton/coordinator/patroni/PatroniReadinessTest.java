@@ -20,7 +20,7 @@ class PatroniReadinessTest {
             new PatroniReadiness(fixture.patroni(), new SilentApi(), () -> nanos);
 
     @Test
-    void shouldCallAPersonWhilePatroniIsPausedAndNoLonger() {
+    void shouldAlertOnlyWhilePatroniIsPaused() {
         // Given
         fixture.patroni("members/pg1", DeciderFixture.member("10.0.0.1"));
         fixture.patroni("members/pg2", DeciderFixture.member("10.0.0.2"));

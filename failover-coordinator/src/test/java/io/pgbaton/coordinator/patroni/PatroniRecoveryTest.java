@@ -44,7 +44,7 @@ class PatroniRecoveryTest {
     private final Journal open = Epochs.begin(book, "pg1", "dead: refused", PatroniKeys.NOON);
 
     @Test
-    void shouldSealALeaderThatTakesWritesOnANewTimeline() {
+    void shouldSealALeaderThatAcceptsWritesOnANewTimeline() {
         // Given
         patroni.keys.put("leader", "pg2");
 
@@ -59,7 +59,7 @@ class PatroniRecoveryTest {
     }
 
     @Test
-    void shouldSayThatNobodyHasTheLeaderKey() {
+    void shouldReportThatNoMemberHasTheLeaderKey() {
         // Given
         patroni.keys.remove("leader");
 
@@ -72,7 +72,7 @@ class PatroniRecoveryTest {
     }
 
     @Test
-    void shouldSayThatTheOldPrimaryKeepsTheLeaderKeyAndWhatIsWrongWithIt() {
+    void shouldReportThatTheOldPrimaryKeepsTheLeaderKeyAndWhatIsWrongWithIt() {
         // When
         Found found = look();
 

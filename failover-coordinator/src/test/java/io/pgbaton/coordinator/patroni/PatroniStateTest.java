@@ -35,7 +35,7 @@ class PatroniStateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{\"nofailover\":true}", "{\"failover_priority\":0}"})
-    void shouldKnowWhoMayNotLead(String tags) {
+    void shouldKnowWhichMembersMayNotBecomeLeader(String tags) {
         // Given
         patroni.member("pg3", "replica", "streaming", ",\"tags\":" + tags);
 
@@ -44,7 +44,7 @@ class PatroniStateTest {
     }
 
     @Test
-    void shouldKnowWhoAcknowledges() {
+    void shouldKnowWhichStandbysAcknowledgeCommits() {
         // When, Then
         assertThat(patroni.state().rule(new Epoch(2), "pg1").orElseThrow())
                 .hasToString("epoch 2, pg1, ANY 1 (\"pg2\")");
@@ -72,7 +72,7 @@ class PatroniStateTest {
                 "{\"failover_priority\":2}",
                 "{}"
             })
-    void shouldLetThoseLeadThatPatroniLets(String tags) {
+    void shouldAllowTheSameLeadersAsPatroni(String tags) {
         // Given
         patroni.member("pg3", "replica", "streaming", ",\"tags\":" + tags);
 
@@ -90,7 +90,7 @@ class PatroniStateTest {
         "[fd00::3], fd00::3",
         "pg3.example.org., pg3.example.org"
     })
-    void shouldReachMembersByWhateverTheyAreCalled(String written, String host) {
+    void shouldReachMembersWithAnyFormOfHostName(String written, String host) {
         // Given
         patroni.keys.put(
                 "members/pg3",
@@ -107,7 +107,7 @@ class PatroniStateTest {
     }
 
     @Test
-    void shouldNameAllStandbysWhereNobodyHasToAcknowledge() {
+    void shouldListAllStandbysIfNoAcknowledgementIsRequired() {
         // Given
         patroni.keys.remove("sync");
 
@@ -119,7 +119,7 @@ class PatroniStateTest {
 
     /** With synchronous_mode_strict, commits wait until any standby is available. */
     @Test
-    void shouldKnowThatCommitsWaitForAnyStandbyWhereNoneIsSynchronous() {
+    void shouldKnowThatCommitsWaitForAnyStandbyIfNoneIsSynchronous() {
         // Given
         patroni.keys.put("config", "{\"synchronous_mode\":true,\"synchronous_mode_strict\":true}");
         patroni.keys.put("sync", "{\"leader\":\"pg1\",\"quorum\":0,\"sync_standby\":null}");
@@ -130,7 +130,7 @@ class PatroniStateTest {
     }
 
     @Test
-    void shouldReadWhatSomebodyAskedOfPatroni() {
+    void shouldReadARequestMadeToPatroni() {
         // Given
         patroni.keys.put(
                 "failover",
@@ -150,7 +150,7 @@ class PatroniStateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{", "null", "[]", "{\"conn_url\":\"postgres://a b\"}", "42"})
-    void shouldPassOverWhatDoesNotRead(String value) {
+    void shouldSkipUnparsableValues(String value) {
         // Given
         patroni.keys.putAll(
                 Map.of("members/pg3", value, "sync", value, "config", value, "failover", value));

@@ -18,20 +18,20 @@ class StayingPrimaryTest {
     private final PatroniKeys patroni = new PatroniKeys();
 
     @Test
-    void shouldHaveItsClientsBackAfterAFalseAlarm() {
+    void shouldResumeClientsAfterAFalseAlarm() {
         // When, Then
         assertThat(serves(journal(Journal.Kind.FAILOVER), new Verdict.Healthy(), SOON)).isTrue();
     }
 
     @Test
-    void shouldNotWhileItIsMissed() {
+    void shouldNotResumeClientsWhileThePrimaryIsDown() {
         // When, Then
         assertThat(serves(journal(Journal.Kind.FAILOVER), new Verdict.Dead(), SOON)).isFalse();
     }
 
     /** A previous decider may have sent a switchover request that Patroni has not yet recorded. */
     @Test
-    void shouldNotBeforePatroniCanHaveToldOfARequest() {
+    void shouldNotResumeClientsBeforePatroniCanHaveRecordedARequest() {
         // Given
         Journal open = journal(Journal.Kind.SWITCHOVER);
 
@@ -41,7 +41,7 @@ class StayingPrimaryTest {
     }
 
     @Test
-    void shouldAtOnceWhereItIsKnownThatNothingComesOfTheRequest() {
+    void shouldResumeClientsImmediatelyIfTheRequestIsKnownToHaveFailed() {
         // Given
         Journal refused =
                 journal(Journal.Kind.SWITCHOVER)
@@ -52,7 +52,7 @@ class StayingPrimaryTest {
     }
 
     @Test
-    void shouldNotWhilePatroniIsAskedToMoveTheRole() {
+    void shouldNotResumeClientsWhilePatroniHasASwitchoverRequest() {
         // Given
         patroni.keys.put("failover", "{\"leader\":\"pg1\",\"member\":\"pg2\"}");
 

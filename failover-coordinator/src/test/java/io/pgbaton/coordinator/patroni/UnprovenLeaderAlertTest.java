@@ -17,7 +17,7 @@ class UnprovenLeaderAlertTest {
             new UnprovenLeaderAlert(fixture.alerting(), () -> nanos);
 
     @Test
-    void shouldCallAPersonWithTheReasonWhenItLasts() {
+    void shouldAlertWithTheReasonIfTheProblemPersists() {
         // Given
         alert.look("nobody has the key", false);
 
@@ -39,7 +39,7 @@ class UnprovenLeaderAlertTest {
     }
 
     @Test
-    void shouldNotWaitForWhatDoesNotComeByItself() {
+    void shouldAlertImmediatelyIfTheProblemWillNotResolveItself() {
         // When
         alert.look("Patroni is paused", true);
 
@@ -48,7 +48,7 @@ class UnprovenLeaderAlertTest {
     }
 
     @Test
-    void shouldCountFromTheLastLeaderOn() {
+    void shouldCountFromTheLastVerifiedLeader() {
         // Given
         alert.look("nobody has the key", false);
         pass(UnprovenLeaderAlert.PATIENCE);
@@ -64,7 +64,7 @@ class UnprovenLeaderAlertTest {
     }
 
     @Test
-    void shouldEndWhatAPredecessorOpened() {
+    void shouldResolveAnAlertThatAPreviousDeciderRaised() {
         // Given
         alert.look("nobody has the key", false);
         pass(UnprovenLeaderAlert.PATIENCE);

@@ -32,7 +32,7 @@ class WriteProofTest {
                     new ClusterSpec.Role("m", Path.of("/nowhere/m")));
 
     @Test
-    void shouldTellTheTimelineOfANodeThatTakesWrites() {
+    void shouldReportTheTimelineOfANodeThatAcceptsWrites() {
         // Given
         segment = "0000001F0000000000000003";
 
@@ -44,7 +44,7 @@ class WriteProofTest {
     }
 
     @Test
-    void shouldSayThatANodeTakesNoWrites() {
+    void shouldReportThatANodeAcceptsNoWrites() {
         // When
         Answer answer = proof.ask(PG2);
 
@@ -53,7 +53,7 @@ class WriteProofTest {
     }
 
     @Test
-    void shouldTellInTheServersWordsWhyItLetsNobodyIn() {
+    void shouldReportTheServersErrorIfItRejectsConnections() {
         // Given
         refusal =
                 new NodeException(
@@ -71,7 +71,7 @@ class WriteProofTest {
     }
 
     @Test
-    void shouldSayThatANodeDoesNotAnswer() {
+    void shouldReportThatANodeDoesNotRespond() {
         // Given
         refusal = new NodeException(NodeException.Kind.SILENT, null, "nothing within 1000 ms");
 

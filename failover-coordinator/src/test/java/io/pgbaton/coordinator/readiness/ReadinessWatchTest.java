@@ -26,7 +26,7 @@ class ReadinessWatchTest {
     private final ReadinessWatch watch = new ReadinessWatch(context(), () -> nanos);
 
     @Test
-    void shouldCallAPersonForWhatIsFoundTwice() {
+    void shouldAlertOnAProblemThatIsFoundTwice() {
         // When
         watch.look(MINE, "pg1");
         boolean early = !fixture.told.isEmpty();
@@ -60,7 +60,7 @@ class ReadinessWatchTest {
     }
 
     @Test
-    void shouldLeaveANodeThatIsDownToOthers() {
+    void shouldLeaveANodeThatIsDownToOtherChecks() {
         // Given
         failure = NodeException.Kind.SILENT;
 
@@ -75,7 +75,7 @@ class ReadinessWatchTest {
      * The shorter interval raises the alert within a minute, and resolves it soon after the fix.
      */
     @Test
-    void shouldLookAgainSoonerWhereSomethingWasFound() {
+    void shouldCheckAgainSoonerIfAProblemWasFound() {
         // Given
         watch.look(MINE, "pg1");
 
@@ -85,7 +85,7 @@ class ReadinessWatchTest {
     }
 
     @Test
-    void shouldLookSeldomWhileAllIsWell() {
+    void shouldCheckInfrequentlyWhileHealthy() {
         // Given
         failure = NodeException.Kind.SILENT;
         watch.look(MINE, "pg1");

@@ -36,7 +36,7 @@ class RehearsalTest {
     }
 
     @Test
-    void shouldSayThatANodeStoresNoSetting() throws Exception {
+    void shouldReportThatANodeCannotStoreASetting() throws Exception {
         // Given
         fixture.r2.files.put(Promise.SETTING, "1_0");
         fixture.r2.denied.add(Promise.SETTING);
@@ -58,7 +58,7 @@ class RehearsalTest {
 
     /** A higher promise comes from a newer decider, and is reported elsewhere. */
     @Test
-    void shouldLeaveANodeAloneThatHasPromisedItselfHigher() throws Exception {
+    void shouldSkipANodeWithAHigherPromise() throws Exception {
         // Given
         fixture.r3.files.put(Promise.SETTING, "9_9");
 
@@ -68,7 +68,7 @@ class RehearsalTest {
     }
 
     @Test
-    void shouldNotTakeSilenceForARefusal() {
+    void shouldNotTreatSilenceAsARefusal() {
         assertThatExceptionOfType(NodeException.class).isThrownBy(() -> rehearsal.on("r1"));
     }
 }

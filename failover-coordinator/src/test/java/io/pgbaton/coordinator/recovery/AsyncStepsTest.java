@@ -26,7 +26,7 @@ class AsyncStepsTest {
     private final RecordingDialer dialer = new RecordingDialer(fixture.nodes, fixture.store);
 
     @Test
-    void I13_shouldHaveMadeTheSlotsBeforeThePromotionIsSent() {
+    void I13_shouldCreateTheSlotsBeforeThePromotionIsSent() {
         // When
         failOver();
 
@@ -41,7 +41,7 @@ class AsyncStepsTest {
      * switch was observed.
      */
     @Test
-    void I13_shouldReadyAStandbyThatHasNoUpstream() {
+    void I13_shouldPrepareAStandbyThatHasNoUpstream() {
         // When
         failOver();
 
@@ -61,7 +61,7 @@ class AsyncStepsTest {
 
     /** Otherwise a standby could be repointed by a thread that outlives the recovery attempt. */
     @Test
-    void shouldHaveSentEverybodyWhenTheRunIsOverWithoutAMarker() {
+    void shouldHaveRepointedAllStandbysWhenARunEndsWithoutAMarker() {
         // Given
         dialer.instead(
                 s -> {
@@ -102,7 +102,7 @@ class AsyncStepsTest {
      * streaming until they reload, whatever their configuration files say.
      */
     @Test
-    void shouldTakeNoUpstreamAwayBeforeTheStandstill() {
+    void shouldNotDisconnectAStandbyBeforeWritesHaveStopped() {
         // Given
         SwitchoverFixture planned = new SwitchoverFixture();
         planned.poolsPause();

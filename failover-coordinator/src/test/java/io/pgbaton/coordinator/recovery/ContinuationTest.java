@@ -33,7 +33,7 @@ class ContinuationTest {
         "0/2FFFFF0, 0/2FFFFF0",
         "0/3000400, 0/3000400"
     })
-    void shouldPromoteACandidateThatReachesTheForkStill(String received, String replayed) {
+    void shouldPromoteACandidateThatStillReachesTheFork(String received, String replayed) {
         // Given
         fixture.r2.received = received;
         fixture.r2.replayed = replayed;
@@ -56,7 +56,7 @@ class ContinuationTest {
      */
     @ParameterizedTest
     @CsvSource({"1, 0/2FFFFEF", "2, 0/3000000"})
-    void shouldNotPromoteACandidateThatIsNotAsItWasChosen(int timeline, String end) {
+    void shouldNotPromoteACandidateWhoseDataChangedSinceItWasChosen(int timeline, String end) {
         // Given
         fixture.r2.timeline = timeline;
         fixture.r2.received = end;
@@ -80,7 +80,7 @@ class ContinuationTest {
     }
 
     @Test
-    void shouldGoOnWithACandidateThatWasPromotedFromTheFork() {
+    void shouldContinueWithACandidateThatWasPromotedFromTheFork() {
         // Given
         promoted("0/2FFFFF0");
         Journal open = promoting();
@@ -145,7 +145,7 @@ class ContinuationTest {
     }
 
     @Test
-    void shouldNotTakeAPromotionFromElsewhereForTheCandidates() {
+    void shouldNotMistakeAPromotionFromAnotherPositionForTheCandidates() {
         // Given
         promoted("0/2000000");
         Journal open = promoting();
@@ -170,7 +170,7 @@ class ContinuationTest {
      * complete record at the fork is its own [T10].
      */
     @Test
-    void shouldLetNobodyFollowPastWhatTheCandidateWasChosenWith() {
+    void shouldLetNoStandbyFollowPastThePositionAtWhichTheCandidateWasChosen() {
         // Given
         fixture.r2.received = "0/3000400";
         fixture.r2.replayed = "0/3000400";

@@ -45,7 +45,7 @@ class EmptyNamesTest {
     }
 
     @Test
-    void I6_shouldEmptyTheNamesOnlyUnderARuleOnRecordThatNeedsNone() throws NodeException {
+    void I6_shouldClearStandbyNamesOnlyUnderARecordedRuleThatNeedsNoStandby() throws NodeException {
         // When
         boolean done = primary.change().to(recorded(), none, "degraded");
 
@@ -59,7 +59,7 @@ class EmptyNamesTest {
     }
 
     @Test
-    void I6_shouldCountARuleWithoutStandbysUntilTheNamesAreProven() throws NodeException {
+    void I6_shouldCountARuleWithoutStandbysUntilStandbyNamesAreVerified() throws NodeException {
         // Given
         degraded();
 
@@ -76,7 +76,7 @@ class EmptyNamesTest {
 
     /** T1: that the setting is loaded proves nothing until a commit has been observed waiting. */
     @Test
-    void I6_shouldTrustNamesOnlyAfterACommitWasSeenWaiting() throws NodeException {
+    void I6_shouldTrustStandbyNamesOnlyAfterACommitWasSeenWaiting() throws NodeException {
         // Given
         degraded();
 
@@ -94,7 +94,7 @@ class EmptyNamesTest {
     }
 
     @Test
-    void I6_shouldGoBackToEmptyNamesOnlyUnderTheRuleThatNeedsNone() throws NodeException {
+    void I6_shouldClearStandbyNamesAgainOnlyUnderTheRuleThatNeedsNoStandby() throws NodeException {
         // Given
         degraded();
         primary.waits = false;
@@ -111,7 +111,7 @@ class EmptyNamesTest {
 
     /** The failover promotes the only remaining node, which may then commit without a standby. */
     @Test
-    void I6_shouldEmptyTheNamesOfACandidateOnlyOnceItsRuleIsJournaled() {
+    void I6_shouldClearACandidatesStandbyNamesOnlyOnceItsRuleIsJournaled() {
         // Given
         RecoveryFixture alone =
                 new RecoveryFixture(

@@ -44,7 +44,7 @@ class FenceCommandTest {
     }
 
     @Test
-    void shouldRunNothingWhereNothingIsDeclared() {
+    void shouldRunNothingIfNoCommandIsConfigured() {
         // Given
         RecoveryFixture fixture = new RecoveryFixture();
         Journal begun = Epochs.begin(fixture.book, "r1", "dead", RecoveryFixture.NOW);

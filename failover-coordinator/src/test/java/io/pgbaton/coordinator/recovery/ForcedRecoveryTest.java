@@ -45,7 +45,7 @@ class ForcedRecoveryTest {
     }
 
     @Test
-    void shouldNotPromoteWithoutAnOrder() {
+    void shouldNotPromoteWithoutAForcedFailoverRequest() {
         // When
         Outcome outcome = new Recovery(fixture.context, fixture.book).begin("r1", "dead");
 
@@ -55,7 +55,7 @@ class ForcedRecoveryTest {
     }
 
     @Test
-    void shouldPromoteWithoutTheVoterThatSomebodyStandsFor() {
+    void shouldPromoteWithoutAVoterThatTheOperatorWaived() {
         // When
         Outcome outcome = ordered(order("r3"), null);
 
@@ -80,7 +80,7 @@ class ForcedRecoveryTest {
     }
 
     @Test
-    void shouldNotPromoteWithoutAVoterThatNobodyStandsFor() {
+    void shouldNotPromoteWithoutAVoterThatWasNotWaived() {
         // When
         Outcome outcome = ordered(order(), null);
 
@@ -94,7 +94,7 @@ class ForcedRecoveryTest {
      * again.
      */
     @Test
-    void shouldNotStandForAnotherEpoch() {
+    void shouldNotApplyAWaiverToAnotherEpoch() {
         // Given
         fixture.book.succession().begin(order("r3"), FOUND, RecoveryFixture.NOW);
         Journal begun = fixture.book.open().orElseThrow();
@@ -113,7 +113,7 @@ class ForcedRecoveryTest {
     }
 
     @Test
-    void shouldGoOnInTheOpenEpochWhereNobodyWasChosen() {
+    void shouldContinueInTheOpenEpochIfNoCandidateWasChosen() {
         // Given
         new Recovery(fixture.context, fixture.book).begin("r1", "dead");
         Journal open = fixture.book.open().orElseThrow();
@@ -140,7 +140,7 @@ class ForcedRecoveryTest {
 
     /** I10: an epoch never has two candidates. */
     @Test
-    void shouldAbandonAnEpochWhoseChosenOneIsLost() {
+    void shouldAbandonAnEpochWhoseCandidateIsLost() {
         // Given
         Journal open = withR3Chosen(fixture);
 
@@ -160,7 +160,7 @@ class ForcedRecoveryTest {
      * position is read. Those commits would be lost, or no node could be promoted.
      */
     @Test
-    void shouldRunTheFenceCommandOnlyWhereNoEpochWasOpen(@TempDir Path folder) {
+    void shouldRunTheFenceCommandOnlyIfNoEpochWasOpen(@TempDir Path folder) {
         // Given
         RecoveryFixture replacing = fencing(folder.resolve("replacing"));
         RecoveryFixture first = fencing(folder.resolve("first"));
@@ -180,7 +180,7 @@ class ForcedRecoveryTest {
 
     /** If the decider dies, its successor continues the forced failover under the same request. */
     @Test
-    void shouldBeGoneOnWithByASuccessor() {
+    void shouldBeContinuedByTheNextDecider() {
         // Given
         fixture.book.succession().begin(order("r3"), FOUND, RecoveryFixture.NOW);
         Journal open = fixture.book.open().orElseThrow();

@@ -38,7 +38,7 @@ class HandshakeTest {
                             SHORT));
 
     @Test
-    void I4_shouldAskForThePauseOnlyOnceThePostmasterHasLoadedThatThereIsNoUpstream()
+    void I4_shouldRequestThePauseOnlyOnceThePostmasterHasLoadedTheEmptyConninfo()
             throws Exception {
         // When
         Standby standby = revoke();
@@ -68,7 +68,7 @@ class HandshakeTest {
     }
 
     @Test
-    void I4_shouldNotCountAVoterWhoseFilesDoNotDecide() {
+    void I4_shouldNotCountAVoterWhoseConfigurationFilesDoNotTakeEffect() {
         // Given
         dialer.answer("r3", "select current_setting('primary_conninfo')", "f");
 
@@ -134,7 +134,7 @@ class HandshakeTest {
 
     /** An existing pause was reached with the old settings, and proves nothing. */
     @Test
-    void I4_shouldLiftAPauseThatStoodBefore() throws Exception {
+    void I4_shouldLiftAPreexistingPause() throws Exception {
         // Given
         fixture.r3.paused = true;
 

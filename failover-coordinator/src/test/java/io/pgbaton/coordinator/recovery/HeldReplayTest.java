@@ -72,7 +72,7 @@ class HeldReplayTest {
     }
 
     @Test
-    void I13_shouldNeitherRepointNorCondemnItWithUnreplayedWalPastTheFork() throws Exception {
+    void I13_shouldNeitherRepointNorMarkItDivergedWithUnreplayedWalPastTheFork() throws Exception {
         // Given
         fixture.r3.received = "0/3000078";
         List<HeldStandby> found = new ArrayList<>();
@@ -91,7 +91,7 @@ class HeldReplayTest {
     }
 
     @Test
-    void I13_shouldCondemnItOnceItHasReplayedPastTheFork() throws Exception {
+    void I13_shouldMarkItDivergedOnceItHasReplayedPastTheFork() throws Exception {
         assertThat(followers("0/2800000").revokeAndSend("r3"))
                 .isNotNull()
                 .matches(NotRepointed::offLine);

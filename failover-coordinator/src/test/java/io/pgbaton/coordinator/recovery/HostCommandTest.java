@@ -24,7 +24,7 @@ class HostCommandTest {
     @TempDir Path folder;
 
     @Test
-    void shouldPutHostAndNodeIntoEachWord() {
+    void shouldSubstituteHostAndNodeInEachArgument() {
         // Given
         HostCommand command = command(LONG, "touch", folder.resolve("{node}-{host}").toString());
 
@@ -37,7 +37,7 @@ class HostCommandTest {
     }
 
     @Test
-    void shouldTellACommandThatFails() {
+    void shouldReportAFailedCommand() {
         // When
         List<HostCommand.Result> results =
                 List.of(
@@ -51,7 +51,7 @@ class HostCommandTest {
     }
 
     @Test
-    void shouldTellItsLastWordsAndNotWaitForWhatItLeavesRunning() throws IOException {
+    void shouldReportTheLastOutputLineAndNotWaitForBackgroundProcesses() throws IOException {
         // Given
         Path server = folder.resolve("server");
 
@@ -78,7 +78,7 @@ class HostCommandTest {
     }
 
     @Test
-    void shouldKillACommandAfterItsTimeWithAllThatItStarted() {
+    void shouldKillACommandAndItsChildProcessesOnTimeout() {
         // Given
         HostCommand command = command(Duration.ofMillis(100), "sh", "-c", "sleep 600 & wait");
 
@@ -91,7 +91,7 @@ class HostCommandTest {
     }
 
     @Test
-    void shouldStopACommandThatIsWithdrawn() throws Exception {
+    void shouldStopACanceledCommand() throws Exception {
         // Given
         HostCommand command =
                 command(
@@ -112,7 +112,7 @@ class HostCommandTest {
     }
 
     @Test
-    void shouldRunOnlyWhatItsHostsOwnerPermits() {
+    void shouldRunOnlyPermittedPrograms() {
         // Given
         PermittedPrograms.only(Optional.of(List.of("true")));
 

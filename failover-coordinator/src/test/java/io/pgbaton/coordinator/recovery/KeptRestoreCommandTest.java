@@ -14,7 +14,7 @@ class KeptRestoreCommandTest {
     private final RecoveryFixture fixture = new RecoveryFixture();
 
     @Test
-    void shouldKeepTheCommandBeforeItIsEmptied() throws Exception {
+    void shouldSaveTheCommandBeforeClearingIt() throws Exception {
         // Given
         fixture.r3.files.put("restore_command", COMMAND);
 
@@ -37,7 +37,7 @@ class KeptRestoreCommandTest {
      * the journal.
      */
     @Test
-    void shouldGiveBackWhatAPredecessorHadTakenAway() throws Exception {
+    void shouldRestoreACommandThatAPreviousDeciderCleared() throws Exception {
         // Given
         fixture.r3.files.put("restore_command", COMMAND);
         revoke();
@@ -54,7 +54,7 @@ class KeptRestoreCommandTest {
 
     /** The command is needed again when the node becomes a standby. */
     @Test
-    void shouldKeepThatOfTheCandidateForLater() {
+    void shouldKeepTheCandidatesCommandForLater() {
         // Given
         fixture.r2.files.put("restore_command", COMMAND);
 
@@ -67,7 +67,7 @@ class KeptRestoreCommandTest {
     }
 
     @Test
-    void shouldRevokeThoughItMayNotKeepTheCommand() throws Exception {
+    void shouldRevokeEvenIfSavingTheCommandIsNotPermitted() throws Exception {
         // Given
         fixture.r3.files.put("restore_command", COMMAND);
         fixture.r3.denied.add("pgbaton.restore_command");
@@ -80,7 +80,7 @@ class KeptRestoreCommandTest {
     }
 
     @Test
-    void shouldKeepNothingWhereNothingIsSet() throws Exception {
+    void shouldSaveNothingIfNoCommandIsSet() throws Exception {
         // When
         revoke();
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class LeaseGuardTest {
 
     @Property
-    void shouldLetThroughExactlyWhatEndsWithTheMarginLeft(
+    void shouldAllowOnlyStepsThatEndBeforeTheSafetyMargin(
             @ForAll @LongRange(min = -100, max = 3000) long left,
             @ForAll @LongRange(max = 2000) long step,
             @ForAll @LongRange(max = 2000) long margin) {
@@ -45,7 +45,7 @@ class LeaseGuardTest {
     }
 
     @Test
-    void shouldTellHowLongTheLeaseLasts() {
+    void shouldReportHowLongTheLeaseLasts() {
         // Given
         StepGuard guard = guard(1799, 1000);
 

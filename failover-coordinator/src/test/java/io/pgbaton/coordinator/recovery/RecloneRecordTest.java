@@ -26,7 +26,7 @@ class RecloneRecordTest {
     private final Epoch two = new Epoch(2);
 
     @Test
-    void shouldPutTheCandidateOnRecordWhosePromotionIsGivenUp() {
+    void shouldListACandidateWhosePromotionIsAbandoned() {
         // Given
         Journal promoting = chosen();
         fixture.book.write(promoting);
@@ -40,7 +40,7 @@ class RecloneRecordTest {
     }
 
     @Test
-    void shouldStayOnRecordUntilTheNodeIsOnTheLineOfALaterSealedEpoch() {
+    void shouldStayListedUntilTheNodeIsOnTheHistoryOfALaterSealedEpoch() {
         // Given
         Journal promoting = fixture.book.write(chosen());
         fixture.book.succession().succeed(promoting, RecoveryFixture.NOW, List.of("r2", "r3"));
@@ -67,7 +67,7 @@ class RecloneRecordTest {
      * entries remain valid.
      */
     @Test
-    void shouldKeepWhoLeftTheLineOnRecordThroughTheSealAndUntilItFollows() {
+    void shouldKeepADivergedNodeListedAcrossTheSealUntilItFollows() {
         // Given
         Journal journal = fixture.book.write(chosen());
         fixture.book.toReclone(two, List.of("r3"));
@@ -89,7 +89,7 @@ class RecloneRecordTest {
      * on.
      */
     @Test
-    void shouldCountTheRuleOfWhomTheRoleIsGivenBackTo() {
+    void shouldCountTheRuleOfAReadoptedPrimary() {
         // Given
         Journal begun = Epochs.begin(fixture.book, "r1", "dead", RecoveryFixture.NOW);
         DurabilityRule rule = new DurabilityRule(two, "r1", new TreeSet<>(List.of("r2", "r3")), 1);

@@ -33,7 +33,7 @@ class RecoveryOrderTest {
     private final RecordingDialer dialer = new RecordingDialer(fixture.nodes, fixture.store);
 
     @Test
-    void I5_shouldPromoteWhoIsFurthestAndNotWhoIsPreferred() {
+    void I5_shouldPromoteTheMostAdvancedStandbyRatherThanThePreferredOne() {
         // Given
         fixture.r3.received = "0/3000001";
         fixture.r3.replayed = "0/3000001";
@@ -48,7 +48,7 @@ class RecoveryOrderTest {
     }
 
     @Test
-    void I6_shouldArmTheCandidateAndSeeItLoadedBeforeItIsPromoted() {
+    void I6_shouldArmTheCandidateAndVerifyTheReloadBeforePromotingIt() {
         // When
         failOver();
 
@@ -62,7 +62,7 @@ class RecoveryOrderTest {
     }
 
     @Test
-    void I6_shouldNotPromoteACandidateThatDoesNotLoadItsNames() {
+    void I6_shouldNotPromoteACandidateThatDoesNotLoadItsStandbyNames() {
         // Given
         dialer.answer("r2", "current_setting('synchronous_standby_names')", "f");
 
@@ -75,7 +75,7 @@ class RecoveryOrderTest {
     }
 
     @Test
-    void I6_shouldHaveNamesOnEveryNodeAlways() {
+    void I6_shouldAlwaysHaveStandbyNamesSetOnEveryNode() {
         // When
         failOver();
 
@@ -89,7 +89,7 @@ class RecoveryOrderTest {
 
     /** That the marker's insert has returned does not prove that a standby has it. */
     @Test
-    void I6_shouldNotSealAMarkerThatNobodyReportsFlushed() {
+    void I6_shouldNotSealIfNoStandbyReportsTheMarkerFlushed() {
         // Given
         dialer.instead(
                 s ->
@@ -143,7 +143,7 @@ class RecoveryOrderTest {
      * candidate.
      */
     @Test
-    void I10_shouldGoOnWithTheJournaledCandidateWhoeverIsFurtherNow() {
+    void I10_shouldContinueWithTheJournaledCandidateEvenIfAnotherIsNowAhead() {
         // Given
         Journal begun = Epochs.begin(fixture.book, "r1", "dead: a test", RecoveryFixture.NOW);
         DurabilityRule rule =
@@ -197,7 +197,7 @@ class RecoveryOrderTest {
 
     /** A newer decider raised the promise between the first read of the promise and the lock. */
     @Test
-    void I11_shouldLeaveANodeAloneThatPromisedMoreBeforeItWasLocked() {
+    void I11_shouldSkipANodeWhosePromiseWasRaisedBeforeItWasLocked() {
         // Given
         dialer.instead(
                 s -> {
@@ -216,7 +216,7 @@ class RecoveryOrderTest {
     }
 
     @Test
-    void I12_shouldPromiseBeforeItChangesAnythingElse() {
+    void I12_shouldRaiseThePromiseBeforeChangingAnythingElse() {
         // When
         failOver();
 
@@ -230,7 +230,7 @@ class RecoveryOrderTest {
     }
 
     @Test
-    void I12_shouldLeaveANodeAloneThatHasPromisedMore() {
+    void I12_shouldSkipANodeWithAHigherPromise() {
         // Given
         fixture.r3.files.put("pgbaton.promised", "2_999");
 
@@ -245,7 +245,7 @@ class RecoveryOrderTest {
     }
 
     @Test
-    void I13_shouldMakeSlotsOnTheCandidateOnlyAndFollowThroughThoseOfThisEpoch() {
+    void I13_shouldCreateSlotsOnlyOnTheCandidateAndStreamThroughThisEpochsSlots() {
         // When
         failOver();
 
@@ -265,7 +265,7 @@ class RecoveryOrderTest {
      * a valid primary.
      */
     @Test
-    void I13_shouldSendNobodyToANodeThatTakesWritesOnTheOldTimeline() {
+    void I13_shouldRepointNoStandbyToANodeThatAcceptsWritesOnTheOldTimeline() {
         // Given
         dialer.instead(
                 s ->
@@ -285,7 +285,7 @@ class RecoveryOrderTest {
     }
 
     @Test
-    void I13_shouldRevokeAndThenSendInOneSession() {
+    void I13_shouldRevokeAndThenRepointInOneSession() {
         // When
         failOver();
 

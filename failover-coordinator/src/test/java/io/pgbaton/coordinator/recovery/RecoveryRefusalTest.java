@@ -50,7 +50,7 @@ class RecoveryRefusalTest {
     }
 
     @Test
-    void I1_shouldNotSealOnceAnotherDecides() {
+    void I1_shouldNotSealOnceAnotherDeciderHasTakenOver() {
         // Given
         atOnce(
                 s -> s.sql().startsWith("insert"),
@@ -72,7 +72,7 @@ class RecoveryRefusalTest {
     }
 
     @Test
-    void I3_shouldPromoteNobodyWhileAVoterMayHaveAcknowledgedAlone() {
+    void I3_shouldPromoteNoStandbyWhileAVoterMayHaveAcknowledgedAlone() {
         // Given
         dialer.refuse("r3");
 
@@ -118,7 +118,7 @@ class RecoveryRefusalTest {
 
     @ParameterizedTest
     @EnumSource
-    void I9_shouldRefuseWhenAVoterDoesNotInTime(Hang hang) {
+    void I9_shouldRefuseWhenAVoterDoesNotRespondInTime(Hang hang) {
         // Given
         dialer.instead(s -> s.is("r3", hang.asked) ? hang.answer() : null);
 
@@ -139,7 +139,7 @@ class RecoveryRefusalTest {
      * A false alarm coincides with a lost voter [H1]. The fenced primary must not be left behind.
      */
     @Test
-    void I14_shouldGiveTheRoleBackToAFencedPrimaryWhenTooFewCanBeRevoked() {
+    void I14_shouldReadoptAFencedPrimaryWhenTooFewStandbysCanBeRevoked() {
         // Given
         LivingPrimary r1 = new LivingPrimary(fixture.nodes);
         RecordingDialer all = new RecordingDialer(r1, fixture.store);
@@ -167,7 +167,7 @@ class RecoveryRefusalTest {
     }
 
     @Test
-    void I14_shouldStayAnOpenJournalWhenNeitherPromotionNorReturnIsPossible() {
+    void I14_shouldKeepTheJournalOpenWhenNeitherPromotionNorReadoptionIsPossible() {
         // Given
         dialer.refuse("r3");
 

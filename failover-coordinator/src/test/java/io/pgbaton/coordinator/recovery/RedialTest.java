@@ -18,7 +18,7 @@ class RedialTest {
     private final String conninfo = Conninfo.of(fixture.context.spec(), "r2", "r1");
 
     @Test
-    void shouldChangeTheTextAndNotWhereItLeads() {
+    void shouldChangeTheConninfoTextButNotItsTarget() {
         // Given
         fixture.r2.files.put("primary_conninfo", conninfo);
 
@@ -31,7 +31,7 @@ class RedialTest {
     }
 
     @Test
-    void shouldTakeTheBlankAwayTheNextTime() {
+    void shouldRemoveTheTrailingSpaceOnTheNextRedial() {
         // Given
         fixture.r2.files.put("primary_conninfo", conninfo);
         redial.of("r2");
@@ -48,7 +48,7 @@ class RedialTest {
      * primary.
      */
     @Test
-    void shouldLeaveAStandbyThatFollowsSo() throws NodeException {
+    void shouldStillCountARedialedStandbyAsRepointed() throws NodeException {
         // Given
         try (ControlSession control = access.control("r2")) {
             new Repointing(access).repoint(control, fixture.rule, null);
@@ -65,7 +65,7 @@ class RedialTest {
 
     /** A revoked standby must stay revoked (I4). */
     @Test
-    void shouldGiveNoUpstreamToOneThatHasNone() {
+    void shouldNotSetAnUpstreamOnAStandbyThatHasNone() {
         // Given
         fixture.r2.files.put("primary_conninfo", "");
 
@@ -78,7 +78,7 @@ class RedialTest {
     }
 
     @Test
-    void shouldSayWhoStoresNothing() {
+    void shouldReportWhyANodeCannotStoreTheSetting() {
         // Given
         fixture.r2.files.put("primary_conninfo", conninfo);
         fixture.r2.denied.add("primary_conninfo");
@@ -89,7 +89,7 @@ class RedialTest {
     }
 
     @Test
-    void shouldLeaveAloneWhatIsNoStandby() {
+    void shouldSkipANodeThatIsNotAStandby() {
         // Given
         fixture.r2.standby = false;
 

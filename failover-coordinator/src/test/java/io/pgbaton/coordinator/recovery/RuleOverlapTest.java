@@ -73,7 +73,7 @@ class RuleOverlapTest {
     }
 
     @Test
-    void I2_shouldCountTheOldRuleAsLongAsANewConnectionSeesTheOldNames() throws NodeException {
+    void I2_shouldCountTheOldRuleWhileANewConnectionSeesTheOldStandbyNames() throws NodeException {
         // Given
         Topology topology = standing(1);
         dialer.answer("r1", "current_setting('synchronous_standby_names') = ''", "f");

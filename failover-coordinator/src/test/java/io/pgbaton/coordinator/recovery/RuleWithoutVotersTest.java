@@ -28,7 +28,7 @@ class RuleWithoutVotersTest {
             new DurabilityRule(one.epoch(), one.primary(), new TreeSet<>(one.voters()), 0);
 
     @Test
-    void shouldBeRecordedBeforeItWeakens() throws NodeException {
+    void shouldRecordTheWeakerRuleBeforeApplyingIt() throws NodeException {
         // Given
         List<Topology> whenApplied = new CopyOnWriteArrayList<>();
         primary.onNames = () -> whenApplied.add(topology());
@@ -44,7 +44,7 @@ class RuleWithoutVotersTest {
     }
 
     @Test
-    void shouldProveThatCommitsWaitBeforeNamesAreTrustedAgain() throws NodeException {
+    void shouldProveThatCommitsWaitBeforeStandbyNamesAreTrustedAgain() throws NodeException {
         // Given
         without();
         List<String> names = new CopyOnWriteArrayList<>();
@@ -64,7 +64,7 @@ class RuleWithoutVotersTest {
 
     /** The checkpointer has not yet set its flag, so commits still return without any standby. */
     @Test
-    void shouldStayWithoutWhereNoCommitIsSeenWaiting() throws NodeException {
+    void shouldKeepTheRuleWithoutVotersIfNoCommitIsSeenWaiting() throws NodeException {
         // Given
         without();
         primary.waits = false;
@@ -81,7 +81,7 @@ class RuleWithoutVotersTest {
 
     /** An operator has reset {@code synchronous_standby_names} manually. */
     @Test
-    void shouldProveItAsWellWhereNamesAreEmptyAgainstTheRule() throws NodeException {
+    void shouldAlsoProveThatCommitsWaitIfStandbyNamesWereResetManually() throws NodeException {
         // Given
         primary.names("");
         List<String> names = new CopyOnWriteArrayList<>();

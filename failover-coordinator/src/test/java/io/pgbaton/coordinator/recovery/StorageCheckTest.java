@@ -31,7 +31,7 @@ class StorageCheckTest {
     }
 
     @Test
-    void shouldTryTheFileThoughThePromiseStandsThere() {
+    void shouldWriteTheFileEvenIfThePromiseIsAlreadyStored() {
         // Given
         fixture.r2.files.put(Promise.SETTING, promise.toString());
         fixture.r2.denied.add(Promise.SETTING);
@@ -55,7 +55,7 @@ class StorageCheckTest {
     }
 
     @Test
-    void shouldSayWhoCannotInTheReport() {
+    void shouldReportNodesThatCannotStoreASetting() {
         // When
         SwitchoverReport report = room.checked(new SwitchoverReport("r1", "r2", List.of()));
 

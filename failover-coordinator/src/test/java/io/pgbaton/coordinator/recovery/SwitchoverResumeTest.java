@@ -23,7 +23,7 @@ class SwitchoverResumeTest {
 
     /** The old primary may be fenced, so the recovery must not simply stop (I14). */
     @Test
-    void shouldGoOnAsARecoveryWhenTheOldPrimaryIsLostInTheMiddle() {
+    void shouldContinueAsARecoveryWhenTheOldPrimaryIsLostMidway() {
         // Given
         fixture.book.write(fixture.journal().in(RecoveryPhase.REVOKING));
         fixture.r1.answers = false;
@@ -42,7 +42,7 @@ class SwitchoverResumeTest {
      * primary responds.
      */
     @Test
-    void shouldNotTakeBackWhatWasChosen() {
+    void shouldNotRollBackOnceTheCandidateWasChosen() {
         // Given
         fixture.poolsPause();
         fixture.r1.standbysPromote = false;
@@ -58,7 +58,7 @@ class SwitchoverResumeTest {
     }
 
     @Test
-    void shouldTakeTheOldPrimaryBackWhenItsDeciderWasLostAfterTheFence() {
+    void shouldReadoptTheOldPrimaryWhenTheDeciderWasLostAfterTheFence() {
         // Given
         Journal revoking = fixture.journal().in(RecoveryPhase.REVOKING);
         fixture.book.write(revoking);
@@ -75,7 +75,7 @@ class SwitchoverResumeTest {
 
     /** Once a re-adoption has begun, no other node is promoted in that epoch. */
     @Test
-    void shouldStayWithTheOldPrimaryThatWasUnfencedAndIsNotAcknowledged() {
+    void shouldStayWithAnUnfencedOldPrimaryThatIsNotYetAcknowledged() {
         // Given
         fixture.book.write(fixture.journal().in(RecoveryPhase.REVOKING));
         fixture.r1.markerAcknowledged = false;
@@ -104,7 +104,7 @@ class SwitchoverResumeTest {
      * receive meanwhile is valid.
      */
     @Test
-    void shouldTakeStandbysAlongThatHaveMoreThanWasReadOfTheOldPrimary() {
+    void shouldRepointStandbysThatAreAheadOfTheOldPrimarysLastReadPosition() {
         // Given
         fixture.book.write(fixture.journal().in(RecoveryPhase.REVOKING));
         fixture.r1.writesOnTo = "0/3000500";
@@ -130,7 +130,7 @@ class SwitchoverResumeTest {
      * next start.
      */
     @Test
-    void shouldTakeTheOldPrimaryBackWhenItsDeciderWasLostWhilePreparing() {
+    void shouldReadoptTheOldPrimaryWhenTheDeciderWasLostWhilePreparing() {
         // Given
         fixture.journal();
         fixture.r1.node.files.put("synchronous_standby_names", "ANY 1 (\"pgbaton_fenced_2\")");
@@ -144,7 +144,7 @@ class SwitchoverResumeTest {
     }
 
     @Test
-    void shouldGoOnAsARecoveryWhenTheOldPrimaryIsLostWhilePreparing() {
+    void shouldContinueAsARecoveryWhenTheOldPrimaryIsLostWhilePreparing() {
         // Given
         fixture.journal();
         fixture.r1.answers = false;
@@ -188,7 +188,7 @@ class SwitchoverResumeTest {
     }
 
     @Test
-    void shouldCompleteWhatASuccessorFindsPastThePointOfNoReturn() {
+    void shouldLetTheNextDeciderCompleteASwitchoverPastThePointOfNoReturn() {
         // Given
         fixture.poolsPause();
         Journal.Candidate candidate =

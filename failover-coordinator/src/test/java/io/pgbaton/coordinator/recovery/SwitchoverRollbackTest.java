@@ -72,7 +72,7 @@ class SwitchoverRollbackTest {
     }
 
     @Test
-    void shouldRollBackWhenClientsDoNotEnd() {
+    void shouldRollBackWhenClientSessionsDoNotEnd() {
         // Given
         fixture.poolsPause();
         fixture.r1.clientsEnd = false;
@@ -87,7 +87,7 @@ class SwitchoverRollbackTest {
 
     /** H6: r2 lacks WAL that r1 had flushed, whatever pg_stat_replication reported earlier. */
     @Test
-    void shouldRollBackWhenTheCandidateEndsBeforeTheOldPrimary() {
+    void shouldRollBackWhenTheCandidateHasLessWalThanTheOldPrimary() {
         // Given
         fixture.poolsPause();
         fixture.r1.node.replayed = "0/4000000";
@@ -101,7 +101,7 @@ class SwitchoverRollbackTest {
     }
 
     @Test
-    void shouldRollBackWhenAnotherStandbyIsFurther() {
+    void shouldRollBackWhenAnotherStandbyHasMoreWal() {
         // Given
         fixture.poolsPause();
         fixture.r3.received = "0/4000000";

@@ -17,7 +17,7 @@ class SwitchoverTest {
     private final SwitchoverFixture fixture = new SwitchoverFixture();
 
     @Test
-    void shouldPromoteTheWantedNodeAndLeaveTheOldOneFenced() {
+    void shouldPromoteTheRequestedNodeAndLeaveTheOldPrimaryFenced() {
         // Given
         fixture.poolsPause();
 
@@ -38,7 +38,7 @@ class SwitchoverTest {
     }
 
     @Test
-    void shouldNotTakeAnotherEpochsPauseForThisOne() {
+    void shouldNotMistakeAnotherEpochsPauseForThisOne() {
         // Given
         fixture.store.put(
                 Key.pause("orders", "rw"), new PausedPool(Epoch.FIRST, "c1", RecoveryFixture.NOW));
@@ -55,7 +55,7 @@ class SwitchoverTest {
      * command.
      */
     @Test
-    void shouldNotWriteThatItIsReadOnlyWhileThePoolsServe() {
+    void shouldNotWriteTheReadOnlySettingBeforeThePoolsArePaused() {
         // When
         Outcome outcome = fixture.begin();
 

@@ -43,7 +43,7 @@ class TimingTest {
 
     @ParameterizedTest
     @CsvSource({"3000, 1000, 1499", "3000, 1699, 800", "6000, 2999, 2000"})
-    void shouldTakeALeaseThatIsLongEnough(long ttl, long margin, long step) {
+    void shouldAcceptALeaseThatIsLongEnough(long ttl, long margin, long step) {
         // When
         Timing timing = timing(ttl, margin, step, 2000);
 

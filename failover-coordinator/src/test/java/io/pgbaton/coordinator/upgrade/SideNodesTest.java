@@ -42,7 +42,7 @@ class SideNodesTest {
     }
 
     @Test
-    void shouldHaveANodeThatServedDeleteItsData() {
+    void shouldMakeANodeOfThePreviouslyActiveSideDeleteItsData() {
         // Given
         MajorUpgrade finished = order().exchanged(FILE, Lsn.ZERO, "moved").in(State.REMOVING, null);
 
@@ -58,7 +58,7 @@ class SideNodesTest {
 
     /** The node's host may be permanently lost. */
     @Test
-    void shouldNameANodeThatNobodyCanRestartAndGoOn() {
+    void shouldReportANodeThatCannotBeRestartedAndContinue() {
         // Given
         trouble = Optional.of("no route to host1");
         MajorUpgrade cancelled = order().in(State.REMOVING, null);
@@ -79,7 +79,7 @@ class SideNodesTest {
 
     /** The new version's servers cannot be set up without all of their nodes. */
     @Test
-    void shouldTryAgainWhileTheNewSideIsMade() {
+    void shouldRetryWhileTheNewSideIsBeingBuilt() {
         // Given
         trouble = Optional.of("no such unit");
         MajorUpgrade building = order();

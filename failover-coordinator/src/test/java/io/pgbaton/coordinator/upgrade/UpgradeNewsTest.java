@@ -17,7 +17,7 @@ class UpgradeNewsTest {
             MajorUpgrade.begun("id", "ann", NOW, 17, 18, "", "pg2-18", "pg1");
 
     @Test
-    void shouldTellEachStateOnce() {
+    void shouldPublishEachStateOnce() {
         // Given
         MajorUpgrade begun = asked.in(State.BUILDING, "pg2-18 copies pg2");
 

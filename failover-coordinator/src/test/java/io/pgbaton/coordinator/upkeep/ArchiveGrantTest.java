@@ -46,7 +46,7 @@ class ArchiveGrantTest {
 
     /** The lock may belong to a recovery, whose session must not be terminated. */
     @Test
-    void shouldWaitWhileSomebodyElseHasTheLock() {
+    void shouldWaitWhileAnotherSessionHoldsTheLock() {
         // Given
         answers.put("pg_try_advisory_lock", "f");
 
@@ -59,7 +59,7 @@ class ArchiveGrantTest {
     }
 
     @Test
-    void shouldNotServeANodeThatHasPromisedItselfToALaterEpoch() {
+    void shouldNotGrantThePermitToANodeWithALaterPromise() {
         // Given
         answers.put("pgbaton.promised", "5_9");
 
@@ -71,7 +71,7 @@ class ArchiveGrantTest {
     }
 
     @Test
-    void shouldCallAPersonWhereThePrivilegeIsMissing() {
+    void shouldAlertIfThePrivilegeIsMissing() {
         // Given
         answers.remove("pg_try_advisory_lock");
 

@@ -59,7 +59,7 @@ class RejoinRestartsTest {
     }
 
     @Test
-    void shouldTellAPersonWhereThereIsNoCommandAndOnlyOnce() {
+    void shouldAlertOnceIfNoRestartCommandIsConfigured() {
         // Given
         RejoinRestarts restarts = restarts("");
 
@@ -79,7 +79,7 @@ class RejoinRestartsTest {
     }
 
     @Test
-    void shouldTellThatTheCommandFailed() {
+    void shouldReportThatTheCommandFailed() {
         // Given
         RejoinRestarts restarts = restarts("restart: { command: [\"false\", \"{node}\"] }");
 
@@ -116,7 +116,7 @@ class RejoinRestartsTest {
 
     /** With two switchovers within a minute, the same node can be the old primary twice. */
     @Test
-    void shouldNotLetOneThatWasBackWaitForItsNextRestart() throws IOException {
+    void shouldNotDelayTheNextRestartOfANodeThatHadRejoined() throws IOException {
         // Given
         RejoinRestarts restarts =
                 restarts("restart: { command: [touch, \"" + folder + "/{node}\"] }");
@@ -158,7 +158,7 @@ class RejoinRestartsTest {
      * the last copy.
      */
     @Test
-    void shouldNameTheCommandThatDoesNotWaitForAWord() {
+    void shouldNameTheCommandThatPermitsARecloneBeforeTheSeal() {
         // Given
         RejoinRestarts restarts = restarts("restart: { command: [\"true\", \"{node}\"] }");
 
@@ -178,7 +178,7 @@ class RejoinRestartsTest {
 
     /** H5: the voter has more WAL than the candidate, and its acknowledgement is needed. */
     @Test
-    void shouldRestartAVoterThatLeftTheLineOfAPromotedCandidate() {
+    void shouldRestartAVoterThatDivergedFromAPromotedCandidate() {
         // Given
         RejoinRestarts restarts =
                 restarts(
@@ -238,7 +238,7 @@ class RejoinRestartsTest {
     }
 
     @Test
-    void shouldRestartAStandbyThatLeftTheLineWhereItsDataMayBeReplaced() {
+    void shouldRestartADivergedStandbyIfItsDataMayBeReplaced() {
         // Given
         RejoinRestarts restarts =
                 restarts(
@@ -255,7 +255,7 @@ class RejoinRestartsTest {
     }
 
     @Test
-    void shouldAskAPersonWhereTheDataOfAStandbyMayNotBeReplaced() {
+    void shouldAskAnOperatorIfAStandbysDataMayNotBeReplaced() {
         // Given
         RejoinRestarts restarts =
                 restarts("restart: { command: [touch, \"" + folder + "/{node}\"] }");
@@ -289,7 +289,7 @@ class RejoinRestartsTest {
     }
 
     @Test
-    void shouldLeaveEverybodyElseAlone() {
+    void shouldLeaveAllOtherNodesAlone() {
         // Given
         RejoinRestarts restarts =
                 restarts("restart: { command: [touch, \"" + folder + "/{node}\"] }");

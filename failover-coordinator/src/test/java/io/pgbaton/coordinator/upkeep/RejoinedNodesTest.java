@@ -67,7 +67,7 @@ class RejoinedNodesTest {
     }
 
     @Test
-    void shouldTellOnceHowANodeCameBackAndWhatItLost() {
+    void shouldReportOnceHowANodeRejoinedAndWhatItLost() {
         // Given
         store.put(RECORD, REWOUND);
         book.load();
@@ -92,7 +92,7 @@ class RejoinedNodesTest {
 
     /** The previous decider may have died before it published the event. */
     @Test
-    void shouldTellWhatANewDeciderFindsUntold() {
+    void shouldReportARejoinThatThePreviousDeciderDidNotPublish() {
         // Given
         store.put(RECORD, REWOUND);
         book.load();
@@ -106,7 +106,7 @@ class RejoinedNodesTest {
     }
 
     @Test
-    void shouldNotTellOfANodeThatDoesNotFollowYet() {
+    void shouldNotReportANodeThatDoesNotFollowYet() {
         // Given
         store.put(RECORD, REWOUND);
         store.put(Key.rejoin("orders", FOUR, "pg3"), of("pg3"));
@@ -123,7 +123,7 @@ class RejoinedNodesTest {
 
     /** I13, 6: only a node on the sealed WAL history can stream through this epoch's slot. */
     @Test
-    void shouldTakeOffTheRecordWhoFollowsAgain() {
+    void shouldRemoveANodeFromTheRecloneListOnceItFollowsAgain() {
         // Given
         EpochRecord abandoned =
                 new EpochRecord(

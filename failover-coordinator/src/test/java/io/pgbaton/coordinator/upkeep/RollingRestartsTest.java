@@ -75,7 +75,7 @@ class RollingRestartsTest {
     }
 
     @Test
-    void shouldMoveTheRoleAwayFromThePrimaryLast() {
+    void shouldSwitchOverFromThePrimaryLast() {
         // Given
         fixture.answers("pg1", DeciderFixture.primary("shared_buffers"));
         ask(null, false);
@@ -100,7 +100,7 @@ class RollingRestartsTest {
     }
 
     @Test
-    void shouldLeaveThePrimaryAloneThatAnotherMajorVersionFollows() {
+    void shouldSkipAPrimaryThatAnotherMajorVersionReplicatesFrom() {
         // Given
         fixture.answers("pg1", DeciderFixture.primary("shared_buffers"));
         fixture.book
@@ -122,7 +122,7 @@ class RollingRestartsTest {
     }
 
     @Test
-    void shouldStopWhereTheSwitchoverIsGivenUp() {
+    void shouldStopIfTheSwitchoverIsAborted() {
         // Given
         fixture.answers("pg1", DeciderFixture.primary("shared_buffers"));
         ask(null, false);
@@ -140,7 +140,7 @@ class RollingRestartsTest {
     }
 
     @Test
-    void shouldStopWhereTheCommandFails() {
+    void shouldStopIfTheCommandFails() {
         // Given
         open("restart: { command: [\"false\", \"{node}\"] }");
         ask("pg3", false);
@@ -158,7 +158,7 @@ class RollingRestartsTest {
     }
 
     @Test
-    void shouldStopWhereOneDoesNotComeBack() {
+    void shouldStopIfANodeDoesNotComeBack() {
         // Given
         ask("pg3", false);
         look(2);
@@ -178,7 +178,7 @@ class RollingRestartsTest {
     }
 
     @Test
-    void shouldTakeNobodyOutWhileAnotherIsOut() {
+    void shouldNotRestartANodeWhileAnotherIsOutOfService() {
         // Given
         fixture.answers("pg2", DeciderFixture.standby("pg2", "max_connections"));
         ask(null, false);
@@ -242,7 +242,7 @@ class RollingRestartsTest {
     }
 
     @Test
-    void shouldEndAtOnceWhereNothingWaits() {
+    void shouldEndImmediatelyIfNoRestartIsPending() {
         // Given
         ask(null, false);
 

@@ -47,7 +47,7 @@ class RuleChangeTest {
     }
 
     @Test
-    void shouldBeInForceOnceItIsConfirmed() throws NodeException {
+    void shouldBecomeCurrentOnceItIsConfirmed() throws NodeException {
         // When
         boolean done = change.to(topology(), one, "dropped r3");
 
@@ -64,7 +64,7 @@ class RuleChangeTest {
      * follows the marker [V6].
      */
     @Test
-    void shouldWriteTheMarkerOnceTheNamesWereSeenAndProveItAfterwards() throws NodeException {
+    void shouldWriteTheMarkerOnceStandbyNamesAreLoadedAndConfirmAfterwards() throws NodeException {
         // When
         change.to(topology(), one, "dropped r3");
 
@@ -74,7 +74,7 @@ class RuleChangeTest {
     }
 
     @Test
-    void shouldStayPendingWhileAWalsenderLagsAndEndThatWalsender() throws NodeException {
+    void shouldStayPendingWhileAWalsenderLagsAndTerminateThatWalsender() throws NodeException {
         // Given
         primary.confirmed = false;
 
@@ -94,7 +94,7 @@ class RuleChangeTest {
     }
 
     @Test
-    void shouldStayPendingWhereThePrimaryCannotBeReached() {
+    void shouldStayPendingIfThePrimaryIsUnreachable() {
         // Given
         RuleChange unreachable =
                 primary.change(
@@ -115,7 +115,7 @@ class RuleChangeTest {
      * A walsender may release commits under the pending rule until the restored rule is confirmed.
      */
     @Test
-    void shouldCountTheRuleThatIsTakenBackUntilTheOtherIsConfirmed() throws NodeException {
+    void shouldCountARolledBackRuleUntilTheRestoredOneIsConfirmed() throws NodeException {
         // Given
         fixture.book.write(topology().withPending(one));
         List<Topology> whenApplied = new CopyOnWriteArrayList<>();
@@ -153,7 +153,7 @@ class RuleChangeTest {
     }
 
     @Test
-    void shouldOnlySetTheNamesWhereTheyAreNotThoseOfTheRule() throws NodeException {
+    void shouldOnlySetStandbyNamesIfTheyDifferFromTheRule() throws NodeException {
         // Given
         Topology before = topology();
 
@@ -167,7 +167,7 @@ class RuleChangeTest {
     }
 
     @Test
-    void shouldMakeSlotsForWhoIsDeclaredAndDropThoseOfOthers() throws NodeException {
+    void shouldCreateSlotsForDeclaredNodesAndDropThoseOfOthers() throws NodeException {
         // When
         change.to(topology(), one, "dropped r3");
 

@@ -54,7 +54,7 @@ class RuleKeepingTest {
     }
 
     @Test
-    void shouldRecordThatAVoterIsDroppedOnceItIsGoneForLong() {
+    void shouldRecordThatAVoterIsDroppedAfterALongAbsence() {
         // Given
         RuleKeeping keeping = keeping(Duration.ZERO);
 
@@ -68,7 +68,7 @@ class RuleKeepingTest {
     }
 
     @Test
-    void shouldNotDropOneThatIsAwayForAMoment() {
+    void shouldNotDropAVoterThatIsBrieflyUnreachable() {
         // Given
         RuleKeeping keeping = keeping(Duration.ofDays(1));
 
@@ -82,7 +82,7 @@ class RuleKeepingTest {
 
     /** Only the primary knows whether a voter acknowledges commits; the vantages do not. */
     @Test
-    void shouldNotDropOneThatOnlyTheVantagesMiss() {
+    void shouldNotDropAVoterThatOnlyTheVantagesCannotReach() {
         // Given
         RuleKeeping keeping = keeping(Duration.ZERO);
 
@@ -99,7 +99,7 @@ class RuleKeepingTest {
      * gone.
      */
     @Test
-    void shouldDropNobodyWhileTheSendersMayNotBeRead() {
+    void shouldDropNoVoterWhileTheWalsendersAreUnreadable() {
         // Given
         RuleKeeping keeping = keeping(Duration.ZERO);
         NodeState.Sender hidden =
@@ -115,7 +115,7 @@ class RuleKeepingTest {
     }
 
     @Test
-    void shouldAddOneThatFollowsThroughItsSlotAndThatThePrimaryStreamsTo() {
+    void shouldAddAStandbyThatFollowsThroughItsSlotAndIsStreaming() {
         // Given
         RuleKeeping keeping = keeping(Duration.ofDays(1));
 
@@ -127,7 +127,7 @@ class RuleKeepingTest {
     }
 
     @Test
-    void shouldNotAddOneThatDoesNotFollowThroughItsSlotOrIsNotStreamedTo() {
+    void shouldNotAddAStandbyThatDoesNotUseItsSlotOrIsNotStreaming() {
         // Given
         RuleKeeping keeping = keeping(Duration.ofDays(1));
 
@@ -144,7 +144,7 @@ class RuleKeepingTest {
      * replayed all its WAL.
      */
     @Test
-    void shouldNotAddOneThatAppliesWithADelay() {
+    void shouldNotAddADelayedStandby() {
         // Given
         RuleKeeping keeping = keeping(Duration.ofDays(1));
         Map<String, Map<String, Sighting>> seen = new HashMap<>();

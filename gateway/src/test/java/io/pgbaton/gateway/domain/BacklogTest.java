@@ -20,7 +20,7 @@ class BacklogTest {
     private final ReceiverSpec receiver = Alerts.receiver(Path.of("/url"), Path.of("/secret"));
 
     @Test
-    void shouldTellOfAnAlertOnce() {
+    void shouldNotifyOfAnAlertOnce() {
         // When
         List<Message> before = Backlog.of(receiver, Map.of(DISK, FULL), Map.of(), path -> false);
         List<Message> after =
@@ -32,7 +32,7 @@ class BacklogTest {
     }
 
     @Test
-    void shouldTellOfAnEndThatNobodySaw() {
+    void shouldNotifyOfAResolutionThatWasNotObserved() {
         // When
         List<Message> backlog = Backlog.of(receiver, Map.of(), Map.of(DISK, FULL), path -> false);
 
@@ -41,7 +41,7 @@ class BacklogTest {
     }
 
     @Test
-    void shouldTellAnewWhatCameBackOrGotWorseAndNotWhatIsWordedAnew() {
+    void shouldNotifyAgainIfAnAlertRefiresOrWorsensButNotIfItIsReworded() {
         // Given
         StandingAlert back = alert("disk-full", "critical", NOON.plusSeconds(60));
         StandingAlert worse = alert("disk-full", "warning", NOON);
@@ -63,7 +63,7 @@ class BacklogTest {
     }
 
     @Test
-    void shouldTellEndsFirstAndThenTheOldest() {
+    void shouldSendResolutionsFirstAndThenTheOldestAlerts() {
         // Given
         StandingAlert grants = alert("grants", "warning", NOON.minusSeconds(60));
         Map<String, StandingAlert> told = Map.of("orders/gone/pg1", alert("gone", "info", NOON));
@@ -79,7 +79,7 @@ class BacklogTest {
     }
 
     @Test
-    void shouldTellOfTheClustersThatAreAskedForOnly() {
+    void shouldNotifyOnlyAboutTheSelectedClusters() {
         // Given
         ReceiverSpec other = Alerts.receiver(Path.of("/url"), Path.of("/secret"), "payments");
 
@@ -91,7 +91,7 @@ class BacklogTest {
     }
 
     @Test
-    void shouldGiveEachMessageAnIdThatEveryGatewayFinds() {
+    void shouldGiveEachMessageTheSameIdOnEveryGateway() {
         // Given
         Message opened = new Message(DISK, FULL, false);
 
@@ -104,7 +104,7 @@ class BacklogTest {
     }
 
     @Test
-    void shouldRepeatWhatAReceiverForgets() {
+    void shouldRepeatAlertsThatExpireAtTheReceiver() {
         // When
         List<Message> backlog =
                 Backlog.of(receiver, Map.of(DISK, FULL), Map.of(DISK, FULL), path -> true);

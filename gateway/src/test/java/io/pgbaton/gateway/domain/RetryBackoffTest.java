@@ -39,7 +39,7 @@ class RetryBackoffTest {
     }
 
     @Test
-    void shouldTellTheOthersWhileOneMessageIsRefused() {
+    void shouldSendOtherMessagesWhileOneIsRejected() {
         // When
         backoff.refused(first, NOON);
 
@@ -50,7 +50,7 @@ class RetryBackoffTest {
     }
 
     @Test
-    void shouldBeginAnewOnceSomethingWasAccepted() {
+    void shouldResetTheDelayOnceAMessageIsAccepted() {
         // Given
         backoff.failed(NOON, Duration.ZERO);
         backoff.failed(NOON.plusSeconds(1), Duration.ZERO);

@@ -21,7 +21,7 @@ class EventMemoryTest {
     private final EventMemory memory = new EventMemory(3, () -> now);
 
     @Test
-    void shouldGoOnAtAnotherGatewayThatReadInAnotherOrder() throws InterruptedException {
+    void shouldResumeAtAnotherGatewayThatReadInAnotherOrder() throws InterruptedException {
         // Given
         EventMemory.Reading reading = memory.from(ReadPosition.START);
         memory.add(alert(0, "a"));
@@ -43,7 +43,7 @@ class EventMemoryTest {
     }
 
     @Test
-    void shouldSayWhatASlowReaderHasMissed() throws InterruptedException {
+    void shouldReportWhatASlowReaderHasMissed() throws InterruptedException {
         // Given
         EventMemory.Reading reading = memory.fromNow();
         for (int i = 0; i < 5; i++) {
@@ -60,7 +60,7 @@ class EventMemoryTest {
     }
 
     @Test
-    void shouldForgetTheOldestOfTheSameTopicOnly() {
+    void shouldEvictTheOldestEventOfTheSameTopicOnly() {
         // Given
         memory.add(alert(0, "rare"));
 
@@ -74,7 +74,7 @@ class EventMemoryTest {
     }
 
     @Test
-    void shouldPassOverWhatArrivesTwice() throws InterruptedException {
+    void shouldSkipDuplicateEvents() throws InterruptedException {
         // Given
         EventMemory.Reading reading = memory.fromNow();
 
@@ -92,7 +92,7 @@ class EventMemoryTest {
      * subscribers.
      */
     @Test
-    void shouldGoOnWithATopicThatWasMadeAnew() throws InterruptedException {
+    void shouldContinueWithARecreatedTopic() throws InterruptedException {
         // Given
         for (int i = 0; i < 3; i++) {
             memory.add(alert(i, "old" + i));
@@ -119,7 +119,7 @@ class EventMemoryTest {
 
     /** Kafka's client rereads a topic from the beginning if it loses its position. */
     @Test
-    void shouldNotTakeWhatIsReadAgainForANewTopic() throws InterruptedException {
+    void shouldNotMistakeRereadEventsForANewTopic() throws InterruptedException {
         // Given
         for (int i = 0; i < 5; i++) {
             memory.add(alert(i, "e" + i));

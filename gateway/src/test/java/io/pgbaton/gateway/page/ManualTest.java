@@ -23,7 +23,7 @@ class ManualTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"none.md", "../application.properties", "refusals", ""})
-    void shouldHaveNothingElse(String name) {
+    void shouldReturnNothingForOtherNames(String name) {
         assertThat(Manual.html(name)).isEmpty();
     }
 }

@@ -31,7 +31,7 @@ class CachedMonitorsTest {
                     nanos::get);
 
     @Test
-    void shouldAskOnceForAllWhoLook() {
+    void shouldQueryTheMonitorsOnceForAllCallers() {
         // When
         for (int i = 0; i < 10; i++) {
             monitors.ask(A);
@@ -42,7 +42,7 @@ class CachedMonitorsTest {
     }
 
     @Test
-    void shouldAnswerWithWhatItKnowsWhileItAsksAnew() {
+    void shouldReturnCachedReportsWhileRefreshing() {
         // Given
         monitors.ask(A);
         pass(Duration.ofSeconds(3));
@@ -56,7 +56,7 @@ class CachedMonitorsTest {
     }
 
     @Test
-    void shouldLeaveThemAloneWhileTheRoleMovesUntilNothingIsKnown() {
+    void shouldNotQueryMonitorsDuringARoleChangeUntilTheCacheExpires() {
         // Given
         monitors.ask(A);
         roleMoves.set(true);
@@ -74,7 +74,7 @@ class CachedMonitorsTest {
     }
 
     @Test
-    void shouldAskAtOnceWhereAMonitorIsNew() {
+    void shouldQueryImmediatelyIfAMonitorIsNew() {
         // Given
         monitors.ask(A);
 

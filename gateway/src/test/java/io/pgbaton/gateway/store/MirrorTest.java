@@ -24,7 +24,7 @@ class MirrorTest {
     }
 
     @Test
-    void shouldTellOnlyThoseWhoLookBelowThatPrefix() {
+    void shouldNotifyOnlyListenersOfTheChangedPrefix() {
         // Given
         AtomicInteger alerts = new AtomicInteger();
         AtomicInteger all = new AtomicInteger();
@@ -47,7 +47,7 @@ class MirrorTest {
     }
 
     @Test
-    void shouldTellAllThatTheStoreIsAwayAndServeWhatItHas() {
+    void shouldNotifyAllListenersIfEtcdIsUnreachableAndServeCachedData() {
         // Given
         store.put(ALERT, "a");
         AtomicInteger told = new AtomicInteger();

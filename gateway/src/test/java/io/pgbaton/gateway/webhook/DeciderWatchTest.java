@@ -28,7 +28,7 @@ class DeciderWatchTest {
     }
 
     @Test
-    void shouldCallAPersonOnceNobodyHasDecidedForAWhileUntilSomebodyDoes() {
+    void shouldAlertAfterAWhileWithoutADeciderUntilOneIsElected() {
         // Given
         begin("orders");
         store.delete(Key.decider("orders"));
@@ -46,7 +46,7 @@ class DeciderWatchTest {
 
     /** A new decider is elected within seconds, which must not raise the alert. */
     @Test
-    void shouldBearAChangeOfTheDecider() {
+    void shouldTolerateAChangeOfDecider() {
         // Given
         begin("orders");
 

@@ -204,7 +204,7 @@ class HttpPostTest {
                 "429 | it is busy",
                 "503 | check the receiver",
             })
-    void shouldSayWhatIsWrongAndNotTellTheUrl(int status, String advice) {
+    void shouldReportTheErrorWithoutRevealingTheUrl(int status, String advice) {
         // Given
         behaviour =
                 exchange -> {
@@ -225,7 +225,7 @@ class HttpPostTest {
     }
 
     @Test
-    void shouldTellARefusedMessageFromADeadReceiver() {
+    void shouldDistinguishARejectedMessageFromADeadReceiver() {
         // Given
         behaviour = exchange -> exchange.sendResponseHeaders(400, -1);
 
@@ -259,7 +259,7 @@ class HttpPostTest {
     /** Slack returns status 410 while a channel is archived, and a channel can be unarchived. */
     @ParameterizedTest
     @EnumSource(names = {"SLACK", "ALERTMANAGER"})
-    void shouldGoOnWithAReceiverWhoseFormatKnowsNoEnd(ReceiverSpec.Format format) {
+    void shouldKeepSendingAfter410IfTheFormatDoesNotTreatItAsPermanent(ReceiverSpec.Format format) {
         // Given
         ReceiverSpec chat =
                 new ReceiverSpec("chat", format, receiver.urlFile(), null, null, List.of());
@@ -277,7 +277,7 @@ class HttpPostTest {
 
     /** A test alert must report the receiver's current response, not the cached status 410. */
     @Test
-    void shouldAskAReceiverThatIsGoneWhenSomebodyTestsIt() {
+    void shouldSendATestAlertEvenToAReceiverThatIsGone() {
         // Given
         behaviour = exchange -> exchange.sendResponseHeaders(410, -1);
         post.send(receiver, MESSAGE);
@@ -299,7 +299,7 @@ class HttpPostTest {
 
     @ParameterizedTest
     @CsvSource({"120, 120", "1000000, 3600", "soon, 0"})
-    void shouldLeaveAReceiverAloneForAsLongAsItAsks(String asked, int seconds) {
+    void shouldWaitForAsLongAsTheReceiverRequests(String asked, int seconds) {
         // Given
         behaviour =
                 exchange -> {
@@ -340,7 +340,7 @@ class HttpPostTest {
      * By default, Java's HTTP client does not send a proxy password when it opens an HTTPS tunnel.
      */
     @Test
-    void shouldShowTheProxyItsPasswordOnTheWayToHttps() throws Exception {
+    void shouldSendTheProxyPasswordWhenOpeningAnHttpsTunnel() throws Exception {
         // Given
         ReceiverSpec outside =
                 Alerts.receiver(
@@ -387,7 +387,7 @@ class HttpPostTest {
     }
 
     @Test
-    void shouldGiveUpOnAReceiverThatHangs() {
+    void shouldTimeOutOnAReceiverThatHangs() {
         // Given
         behaviour = exchange -> over.await();
 
@@ -402,7 +402,7 @@ class HttpPostTest {
     }
 
     @Test
-    void shouldNotReadAnAnswerWithoutEnd() {
+    void shouldNotReadAnEndlessResponse() {
         // Given
         behaviour =
                 exchange -> {
@@ -421,7 +421,7 @@ class HttpPostTest {
     }
 
     @Test
-    void shouldSayWhichFileIsWrong() throws IOException {
+    void shouldReportWhichFileIsWrong() throws IOException {
         // Given
         ReceiverSpec lost = Alerts.receiver(folder.resolve("none"), folder.resolve("secret"));
         ReceiverSpec noUrl = Alerts.receiver(file("words", "call ann"), folder.resolve("secret"));
@@ -442,7 +442,7 @@ class HttpPostTest {
     }
 
     @Test
-    void shouldSayThatNobodyListens() {
+    void shouldReportThatNothingIsListening() {
         // Given
         server.stop(0);
 

@@ -27,7 +27,7 @@ class ProxiesTest {
         "http_proxy,  proxy:3128,        https://hooks.example.org/x, ",
         "HTTP_PROXY,  proxy:3128,        http://hooks.example.org/x,  ",
     })
-    void shouldTakeTheProxyOfTheEnvironment(String name, String value, URI to, String expected) {
+    void shouldUseTheProxyFromTheEnvironment(String name, String value, URI to, String expected) {
         assertThat(way(Map.of(name, value), to)).isEqualTo(expected);
     }
 
@@ -45,7 +45,7 @@ class ProxiesTest {
                 "*.example.org                  | false",
                 "10.0.0.0/8                     | false",
             })
-    void shouldLeaveOutWhomNoProxyNames(String excluded, boolean direct) {
+    void shouldBypassTheProxyForHostsInNoProxy(String excluded, boolean direct) {
         Map<String, String> environment = Map.of("https_proxy", "proxy:3128", "no_proxy", excluded);
 
         assertThat(way(environment, URI.create("https://hooks.example.org/x")) == null)
@@ -64,7 +64,7 @@ class ProxiesTest {
         "[fd00::1],   [fd00::1],    true",
         "[fd00::1],   10.0.0.0/8,   false",
     })
-    void shouldKnowNetworks(String host, String excluded, boolean direct) {
+    void shouldMatchNetworkRanges(String host, String excluded, boolean direct) {
         Map<String, String> environment = Map.of("https_proxy", "proxy:3128", "NO_PROXY", excluded);
 
         assertThat(way(environment, URI.create("https://" + host + "/x")) == null)
@@ -72,7 +72,7 @@ class ProxiesTest {
     }
 
     @Test
-    void shouldNotTellThePasswordOfAProxyThatItCannotUse() {
+    void shouldNotRevealThePasswordOfAnUnusableProxy() {
         // Given
         Map<String, String> environment = Map.of("https_proxy", "socks5://ann:sesame@proxy:1080");
 

@@ -47,7 +47,7 @@ class StoreAlarmTest {
     }
 
     @Test
-    void shouldTellOnceThatTheStoreIsFullUntilItIsNot() {
+    void shouldAlertOnceThatEtcdIsFullUntilItIsResolved() {
         // Given
         begin("streaming");
 
@@ -66,7 +66,7 @@ class StoreAlarmTest {
 
     /** Patroni demotes the primary when it cannot reach etcd, which stops writes. */
     @Test
-    void shouldSayThatPatroniLetsNobodyWriteWithoutTheStore() {
+    void shouldReportThatPatroniStopsWritesWithoutEtcd() {
         // Given
         begin("patroni");
 
@@ -83,7 +83,7 @@ class StoreAlarmTest {
 
     /** The coordinators keep running, and store alerts for a cluster whose file etcd has lost. */
     @Test
-    void shouldTellRememberedReceiversWhatTheStoreHasLost() {
+    void shouldNotifyRememberedReceiversOfWhatEtcdHasLost() {
         // Given
         begin("streaming");
 

@@ -31,7 +31,7 @@ class CadenceTest {
     }
 
     @Test
-    void shouldGoOnFromTheFirstRefusalThoughTheBrokenConnectionLedToASecondAtOnce() {
+    void shouldCountFromTheFirstRefusalEvenIfABrokenConnectionCausedASecondAtOnce() {
         // Given
         OutcomeRun refused = after(null, ProbeOutcome.REFUSED, 250);
         OutcomeRun again = after(refused, ProbeOutcome.REFUSED, 252);
@@ -42,7 +42,7 @@ class CadenceTest {
     }
 
     @Test
-    void shouldProbeAfterTheGapOnceThenOnTheGridAgain() {
+    void shouldProbeOnceAfterTheGapAndThenOnScheduleAgain() {
         // Given
         List<Long> starts = new ArrayList<>();
         OutcomeRun run = after(null, ProbeOutcome.REFUSED, 250);
@@ -57,7 +57,7 @@ class CadenceTest {
     }
 
     @Test
-    void shouldLeaveOutTicksThatPassedWhileAProbeHung() {
+    void shouldSkipTicksThatPassedWhileAProbeHung() {
         // Given
         OutcomeRun silent = after(null, ProbeOutcome.SILENT, 900);
         // When
@@ -67,7 +67,7 @@ class CadenceTest {
     }
 
     @Property
-    void shouldAlwaysProbeLaterThanNowAndAtMostOneIntervalOn(
+    void shouldScheduleTheNextProbeInTheFutureAndWithinOneInterval(
             @ForAll ProbeOutcome outcome,
             @ForAll @LongRange(min = 0, max = 10_000_000_000L) long since,
             @ForAll @LongRange(min = 0, max = 5_000_000_000L) long lasted,
@@ -83,7 +83,7 @@ class CadenceTest {
     }
 
     @Test
-    void shouldAlarmTheOthersWhenTheOutcomeChangesUnlessTheyAreAskedWithTheNextProbeAnyhow() {
+    void shouldWakeOtherNodesOnAnOutcomeChangeUnlessTheNextProbeIncludesThem() {
         // Given
         OutcomeRun well = after(null, ProbeOutcome.ANSWERED, 0);
         OutcomeRun first = after(well, ProbeOutcome.REFUSED, 250);
@@ -105,7 +105,7 @@ class CadenceTest {
     }
 
     @Test
-    void shouldHaveTheOthersProbedWithEachProbeThatMayConvict() {
+    void shouldProbeOtherNodesWithEachPotentiallyDecidingProbe() {
         // Given
         OutcomeRun well = after(null, ProbeOutcome.ANSWERED, 0);
         OutcomeRun refused = after(well, ProbeOutcome.REFUSED, 250);

@@ -46,7 +46,7 @@ class HeartbeatRunTest {
         "RESTARTING, 57P03, FAILED",
         "REJECTED, 53300, FAILED"
     })
-    void shouldTellFailuresApart(Kind kind, @Nullable String sqlState, HeartbeatOutcome expected) {
+    void shouldDistinguishFailures(Kind kind, @Nullable String sqlState, HeartbeatOutcome expected) {
         // When
         HeartbeatResult result =
                 HeartbeatResult.of(new NodeException(kind, sqlState, "a text"), true);
@@ -74,7 +74,7 @@ class HeartbeatRunTest {
     }
 
     @Test
-    void shouldGoOnWithAHungRunWhereNotEvenAConnectionComesAbout() {
+    void shouldContinueAHungRunIfEvenTheConnectionFails() {
         // Given
         HeartbeatRun hung = after(null, HUNG, 1000, 3000);
 
@@ -100,7 +100,7 @@ class HeartbeatRunTest {
     }
 
     @Test
-    void shouldEndARunByAnotherOutcome() {
+    void shouldEndARunOnADifferentOutcome() {
         // Given
         HeartbeatRun hung = after(null, HUNG, 1000, 3000);
 
@@ -131,7 +131,7 @@ class HeartbeatRunTest {
     }
 
     @Test
-    void shouldSayNothingOfLongAgo() {
+    void shouldNotReportAnOutdatedRun() {
         // Given
         HeartbeatRun full = after(null, FULL, 0, 100);
 
@@ -144,7 +144,7 @@ class HeartbeatRunTest {
 
     /** The probe that reports a heartbeat may have ended just before the heartbeat was sent. */
     @Test
-    void shouldNeverTellAnAgeBelowZero() {
+    void shouldNeverReportANegativeAge() {
         // Given
         HeartbeatRun run = after(null, HeartbeatResult.COMMITTED, 500, 501);
 

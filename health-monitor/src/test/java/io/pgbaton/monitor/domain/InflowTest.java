@@ -51,7 +51,7 @@ class InflowTest {
     }
 
     @Test
-    void shouldBeginWithTheFirstLook() {
+    void shouldBeginWithTheFirstProbe() {
         // When
         Inflow first = Objects.requireNonNull(Inflow.after(null, STILL, seconds(7)));
 
@@ -60,12 +60,12 @@ class InflowTest {
     }
 
     @Test
-    void shouldCountHowLongNothingComesIn() {
+    void shouldMeasureHowLongNothingIsReceived() {
         assertThat(stalledBy(STILL)).isEqualTo(Duration.ofSeconds(4));
     }
 
     @Test
-    void shouldBeginAnewWithWhateverMoves() {
+    void shouldRestartOnAnyProgress() {
         assertThat(stalledBy(standby(1, "0/18", 0))).isZero();
         assertThat(stalledBy(standby(1, "0/10", 1))).isZero();
         assertThat(stalledBy(standby(2, "0/10", 0))).isZero();
@@ -73,7 +73,7 @@ class InflowTest {
     }
 
     @Test
-    void shouldSayNothingOfAPrimary() {
+    void shouldReportNothingForAPrimary() {
         assertThat(Inflow.after(Inflow.after(null, STILL, 0), state(false, 1, null, 0), 1))
                 .isNull();
     }

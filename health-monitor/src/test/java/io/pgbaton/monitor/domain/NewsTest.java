@@ -20,12 +20,12 @@ class NewsTest {
     private static final Sender PG2 = new Sender("pg2", "streaming", "quorum", "0/10", 0);
 
     @Test
-    void shouldCallTheFirstObservationNews() {
+    void shouldTreatTheFirstObservationAsAChange() {
         assertThat(News.in(null, answered(primary("0/10", PG2)))).isTrue();
     }
 
     @Test
-    void shouldCallWhatOnlyMovesOnNoNews() {
+    void shouldNotTreatNormalProgressAsAChange() {
         // Given
         NodeObserved before = answered(primary("0/10", PG2));
         Sender later = new Sender("pg2", "streaming", "quorum", "0/20", 16);
@@ -38,7 +38,7 @@ class NewsTest {
     }
 
     @Test
-    void shouldCallEveryProbeThatWasNotAnsweredNews() {
+    void shouldTreatEveryUnansweredProbeAsAChange() {
         // Given
         NodeObserved refused = observed(ProbeOutcome.REFUSED, null);
 
@@ -49,7 +49,7 @@ class NewsTest {
     }
 
     @Test
-    void shouldCallALostSenderNews() {
+    void shouldTreatALostWalsenderAsAChange() {
         // Given
         NodeObserved before = answered(primary("0/10", PG2));
 
@@ -58,7 +58,7 @@ class NewsTest {
     }
 
     @Test
-    void shouldCallALostReceiverNewsAndItsAgeNone() {
+    void shouldTreatALostWalReceiverAsAChangeButNotItsAge() {
         // Given
         NodeObserved before = answered(standby(new Receiver("streaming", "h", 1, null, 10L)));
         NodeObserved older = answered(standby(new Receiver("streaming", "h", 1, null, 900L)));
@@ -70,7 +70,7 @@ class NewsTest {
     }
 
     @Test
-    void shouldCallAPromotionNews() {
+    void shouldTreatAPromotionAsAChange() {
         // Given
         NodeObserved before = answered(standby(null));
 
@@ -79,7 +79,7 @@ class NewsTest {
     }
 
     @Test
-    void shouldCallHeartbeatsThatEndOtherwiseNewsAndTheirAgeNone() {
+    void shouldTreatANewHeartbeatOutcomeAsAChangeButNotItsAge() {
         // Given
         NodeObserved before = beating(HeartbeatOutcome.COMMITTED, 1_000);
 
@@ -91,7 +91,7 @@ class NewsTest {
     }
 
     @Test
-    void shouldCallAPausedPoolNewsAndItsConnectionsNone() {
+    void shouldTreatAPausedPoolAsAChangeButNotItsConnections() {
         // Given
         PoolObserved before = pool(List.of(), List.of("127.0.0.1:1"));
 

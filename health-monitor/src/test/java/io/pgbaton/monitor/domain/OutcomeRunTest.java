@@ -44,7 +44,7 @@ class OutcomeRunTest {
      * toward one run of missed probes.
      */
     @Property
-    void shouldMeasureTheUnbrokenRunOfMissesWhicheverTheyAre(
+    void shouldMeasureTheUnbrokenRunOfMissedProbesOfAnyKind(
             @ForAll @Size(min = 1, max = 40) List<ProbeOutcome> history) {
         // Given
         OutcomeRun run = OutcomeRun.after(null, history.getFirst(), WALL, 0);

@@ -28,7 +28,7 @@ class PoolLoginsTest {
                 "FATAL: no pg_hba.conf entry for host \"10.0.0.1\", user \"m\", database \"orders\"",
                 "FATAL: permission denied for database \"orders\""
             })
-    void shouldSayThatItDoesNotKnowWhereItsOwnRoleNeverGotIn(String refused) {
+    void shouldReportUnknownIfItsOwnRoleNeverLoggedIn(String refused) {
         // When
         PoolObserved seen = after(PoolLogins.NONE, refusal(refused)).in(seen(List.of()), "m");
 
@@ -43,7 +43,7 @@ class PoolLoginsTest {
     }
 
     @Test
-    void shouldTellWhereItsOwnRoleGetsInNoMore() {
+    void shouldReportIfItsOwnRoleCanNoLongerLogIn() {
         // Given
         PoolLogins worked = after(PoolLogins.NONE, null);
 
@@ -65,7 +65,7 @@ class PoolLoginsTest {
 
     @ParameterizedTest
     @CsvSource({"SILENT, SILENT", "REJECTED, REJECTED", "RESTARTING, RESTARTING"})
-    void shouldTellWhatKeepsEverybodyOut(Kind kind, ProbeOutcome outcome) {
+    void shouldReportAFailureThatBlocksAllLogins(Kind kind, ProbeOutcome outcome) {
         // When
         PoolObserved.Logins told =
                 after(PoolLogins.NONE, new NodeException(kind, null, "too many connections"))
@@ -79,7 +79,7 @@ class PoolLoginsTest {
 
     /** Clients of a paused pool are meant to wait, so a login timeout is not a failure. */
     @Test
-    void shouldSayNothingWhileClientsAreHeldBack() {
+    void shouldReportNothingWhileClientsArePaused() {
         // When
         PoolObserved seen =
                 after(PoolLogins.NONE, new NodeException(Kind.SILENT, null, "no answer"))

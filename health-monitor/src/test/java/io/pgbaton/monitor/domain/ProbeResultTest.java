@@ -20,7 +20,7 @@ class ProbeResultTest {
         "REJECTED,   REJECTED",
         "SQL,        REJECTED"
     })
-    void shouldCallOnlyARefusedConnectRefused(Kind kind, ProbeOutcome expected) {
+    void shouldClassifyOnlyARefusedConnectionAsRefused(Kind kind, ProbeOutcome expected) {
         // Given
         NodeException failure = new NodeException(kind, null, "it failed");
         // When
@@ -30,7 +30,7 @@ class ProbeResultTest {
     }
 
     @Test
-    void shouldNotCallANodeAliveThatWasNotDialled() {
+    void shouldNotReportANodeAsAliveIfNoConnectionWasAttempted() {
         // Given
         NodeException failure = new NodeException(Kind.NOT_DIALLED, null, "no password");
         // When
@@ -40,7 +40,7 @@ class ProbeResultTest {
     }
 
     @Test
-    void shouldTellTheSqlState() {
+    void shouldReportTheSqlState() {
         // Given
         NodeException failure = new NodeException(Kind.REJECTED, "53300", "too many clients");
         // When

@@ -36,7 +36,7 @@ class WatchPlanTest {
                     """);
 
     @Test
-    void shouldWatchNothingAsLongAsNoSpecReads() {
+    void shouldWatchNothingWhileNoClusterFileIsReadable() {
         // Given
         ClusterView view = view(null, null);
         // When
@@ -59,7 +59,7 @@ class WatchPlanTest {
     }
 
     @Test
-    void shouldWriteTheHeartbeatWhereTheTopologySaysInItsEpoch() {
+    void shouldWriteTheHeartbeatToTheTopologysPrimaryInItsEpoch() {
         // Given
         ClusterView view = view(SPEC, topology("pg2", 7));
         // When
@@ -75,7 +75,7 @@ class WatchPlanTest {
     }
 
     @Test
-    void shouldLookAtPoolsWithTheirOwnLogin() {
+    void shouldCheckPoolsWithTheirOwnLogin() {
         // Given
         ClusterView view = view(SPEC, null);
         // When
@@ -88,7 +88,7 @@ class WatchPlanTest {
     }
 
     @Test
-    void shouldWriteNoHeartbeatWhileTheRoleIsSwitchedOver() {
+    void shouldWriteNoHeartbeatDuringASwitchover() {
         // Given
         Journal journal =
                 Journal.begin(

@@ -43,7 +43,7 @@ class EtcdLostIT {
 
     /** An old primary also boots while etcd is empty, so it cannot learn that it was replaced. */
     @Test
-    void shouldGoOnAboveTheLastEpochWhenEtcdHasLostAll() {
+    void shouldContinueAboveTheLastEpochWhenEtcdHasLostAllData() {
         // Given
         ADOPTED.etcd().put(Key.fleet(), FleetLedger.EMPTY);
         try (LoadClient load = ADOPTED.load()) {
@@ -77,7 +77,7 @@ class EtcdLostIT {
     }
 
     @Test
-    void shouldNotGoByAnOldCopyOfEtcd() {
+    void shouldNotRelyOnAnOldCopyOfEtcd() {
         // Given
         etcd.copy();
         Health.await(lab);

@@ -73,7 +73,7 @@ class GrantsIT {
     }
 
     @Test
-    void shouldLackNothingAfterTheScript() throws NodeException {
+    void shouldMissNoGrantAfterTheScriptHasRun() throws NodeException {
         // When
         List<String> lacking = lacking();
 
@@ -98,7 +98,7 @@ class GrantsIT {
 
     @ParameterizedTest
     @EnumSource(names = {"CONTROL", "MONITOR", "REPLICATION"})
-    void shouldKeepWhatIsSetForEverySessionFromItsOwn(Role role) throws SQLException {
+    void shouldShieldItsOwnSessionsFromDatabaseWideSettings(Role role) throws SQLException {
         // Given
         asSuperuser(
                 """

@@ -72,7 +72,7 @@ class BackupIT extends BackupStories {
 
     @Test
     @Order(10)
-    void shouldHaveKeptWhatTheClusterFileSaysAndWrittenNowhereElse() {
+    void shouldRetainTheConfiguredNumberOfBackupsAndWriteNowhereElse() {
         // When
         List<String> sound =
                 LabAdoption.cli(lab(), "backup", "list")

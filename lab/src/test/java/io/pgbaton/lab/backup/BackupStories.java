@@ -63,7 +63,7 @@ abstract class BackupStories {
 
     @Test
     @Order(1)
-    void shouldRestoreTheMomentBetweenTwoCommitsAcrossAFailover() {
+    void shouldRestoreToAPointInTimeBetweenTwoCommitsAcrossAFailover() {
         // Given
         Lab lab = lab();
         RestoredOrders orders = new RestoredOrders(lab);
@@ -93,7 +93,7 @@ abstract class BackupStories {
      */
     @Test
     @Order(2)
-    void shouldBackUpANewPrimaryThatHasMuchToWriteOut() {
+    void shouldBackUpANewPrimaryWhoseFirstCheckpointIsSlow() {
         // Given: the remaining servers on the host that was killed are started again
         Lab lab = lab();
         lab.nodes().forEach(node -> lab.start(node.name()));
@@ -181,7 +181,7 @@ abstract class BackupStories {
 
     @Test
     @Order(4)
-    void shouldLeadToTheLastMomentBeforeAHole() throws IOException {
+    void shouldPointToTheLastRestorableTimeBeforeAWalGap() throws IOException {
         // Given
         Lab lab = lab();
         // The scheduler checks for WAL gaps at startup, and then not again during this test.
@@ -216,7 +216,7 @@ abstract class BackupStories {
 
     @Test
     @Order(5)
-    void shouldFindAHoleByItselfAndBeginAnew() {
+    void shouldDetectAWalGapAndTakeANewBackup() {
         // Given
         Lab lab = lab();
         List<String> before = backups(lab);
@@ -236,7 +236,7 @@ abstract class BackupStories {
     /** Deletes all archived WAL, as a bucket's lifecycle rule for old files would. */
     @Test
     @Order(20)
-    void shouldBeginAnewWhereNoBackupCanBeRestored() throws IOException {
+    void shouldTakeANewBackupIfNoneCanBeRestored() throws IOException {
         // Given
         Lab lab = lab();
         List<String> before = backups(lab);

@@ -30,7 +30,7 @@ class CopyPagesIT {
     }
 
     @Test
-    void shouldFindSoundRowsSound() throws IOException {
+    void shouldReportNoDamageForIntactRows() throws IOException {
         // Given
         Commands.runAsPostgres(
                 "", List.of(BIN + "initdb", "--pgdata=" + data, "--username=postgres"));

@@ -81,7 +81,7 @@ class RestoreInPlaceIT {
     /** Such a restore would block all writes and never finish. */
     @Test
     @Order(1)
-    void shouldRefuseAMomentBeforeTheOldestBackup() {
+    void shouldRefuseARecoveryTargetBeforeTheOldestBackup() {
         // Given
         Instant before = Instant.now();
         backup();
@@ -98,7 +98,7 @@ class RestoreInPlaceIT {
 
     @Test
     @Order(2)
-    void shouldPutAllNodesBackToTheMomentBeforeAMistake() throws SQLException {
+    void shouldRestoreAllNodesToAPointInTimeBeforeAMistake() throws SQLException {
         // Given
         orders().create();
         orders().commit("first");
@@ -150,7 +150,7 @@ class RestoreInPlaceIT {
     @Test
     @Tag("long-backup")
     @Order(3)
-    void shouldGoOnAsBeforeWhereItIsTakenBack() {
+    void shouldContinueUnchangedIfTheRestoreIsCanceled() {
         // Given
         Topology before = LAB.topology();
         Path repository = LAB.lab().run().of("repository");
@@ -182,7 +182,7 @@ class RestoreInPlaceIT {
     @Test
     @Tag("long-backup")
     @Order(4)
-    void shouldFindWhatWasGivenUpByGoingBackTooFar() {
+    void shouldRecoverCommitsDiscardedByARestoreThatWentBackTooFar() {
         // Given
         orders().commit("later");
 
@@ -240,7 +240,7 @@ class RestoreInPlaceIT {
      */
     @Test
     @Order(6)
-    void shouldHaveTheClusterBackWhereAllIsLost() {
+    void shouldRestoreTheClusterAfterATotalLoss() {
         // Given
         Lab lab = LAB.lab();
         orders().create();

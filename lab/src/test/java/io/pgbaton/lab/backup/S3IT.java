@@ -88,7 +88,7 @@ class S3IT {
     @Test
     @Tag("long-backup")
     @Order(2)
-    void shouldTellOfARevokedKeyAndCatchUp() {
+    void shouldReportARevokedKeyAndCatchUp() {
         // When
         String told = backupWithout(s3::revokeKey, "second", s3::grantKey);
 
@@ -101,7 +101,7 @@ class S3IT {
     @Test
     @Tag("long-backup")
     @Order(3)
-    void shouldTellOfAFullBucketAndCatchUp() {
+    void shouldReportAFullBucketAndCatchUp() {
         // When
         String told = backupWithout(s3::fill, "third", s3::free);
 
@@ -137,7 +137,7 @@ class S3IT {
     @Test
     @Tag("long-backup")
     @Order(5)
-    void shouldNotLeaveHalfACopyWhereTheConnectionBroke() {
+    void shouldNotLeaveAPartialCopyIfTheConnectionBreaks() {
         // Given
         Path data = orders.folder().resolveSibling("broken");
 

@@ -18,7 +18,7 @@ class ChaosIT {
     private static final int FAULTS = 12;
 
     @Test
-    void shouldLoseNothingAndHealFromWhateverBreaks() {
+    void shouldLoseNoDataAndRecoverFromEachFault() {
         // Given
         FaultPlan plan = FaultPlan.of(SEED, FAULTS, List.of(FaultKind.values()));
 

@@ -18,7 +18,7 @@ class CrossedPlanTest {
     private static final List<FaultKind> ALL = List.of(FaultKind.values());
 
     @Property(tries = 20)
-    void shouldCrossEveryTwoKindsThatGoTogether(@ForAll long seed) {
+    void shouldCombineEveryPairOfCompatibleFaultKinds(@ForAll long seed) {
         // When
         FaultPlan plan = FaultPlan.crossed(seed, 1000, ALL, 100);
 
@@ -38,7 +38,7 @@ class CrossedPlanTest {
     }
 
     @Property(tries = 20)
-    void shouldHaveAsManyPairsAsWereAskedFor(@ForAll long seed) {
+    void shouldHaveTheRequestedNumberOfPairs(@ForAll long seed) {
         // When
         FaultPlan none = FaultPlan.crossed(seed, 100, ALL, 0);
         FaultPlan only = FaultPlan.crossed(seed, 100, ALL, 100);
@@ -49,7 +49,7 @@ class CrossedPlanTest {
     }
 
     @Example
-    void shouldHaveNoPairsOfKindsThatDoNotGoTogether() {
+    void shouldHaveNoPairsOfIncompatibleFaultKinds() {
         // When
         FaultPlan plan =
                 FaultPlan.crossed(1, 10, List.of(FaultKind.HOST_KILL, FaultKind.HOST_FREEZE), 100);
@@ -59,7 +59,7 @@ class CrossedPlanTest {
     }
 
     @Example
-    void shouldRefuseWhatIsNoShare() {
+    void shouldRejectAnInvalidPercentage() {
         assertThatThrownBy(() -> FaultPlan.crossed(1, 10, ALL, 101))
                 .isInstanceOf(IllegalArgumentException.class);
     }

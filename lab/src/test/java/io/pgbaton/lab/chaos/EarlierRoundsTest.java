@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class EarlierRoundsTest {
 
     @Test
-    void shouldAllowALateEndOfWhatNobodyHadTold() {
+    void shouldAllowAnUnacknowledgedWriteToAppearInALaterRound() {
         // When
         List<Violation> found =
                 EarlierRounds.compare(
@@ -22,7 +22,7 @@ class EarlierRoundsTest {
     }
 
     @Test
-    void shouldFindWhatALaterRoundHasLost() {
+    void shouldDetectWritesLostInALaterRound() {
         // When
         List<Violation> found =
                 EarlierRounds.compare(

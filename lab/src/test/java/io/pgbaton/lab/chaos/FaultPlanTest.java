@@ -26,7 +26,7 @@ class FaultPlanTest {
     }
 
     @Property(tries = 200)
-    void shouldHaveOneFaultOrTwoThatGoTogether(
+    void shouldHaveOneFaultOrTwoCompatibleOnes(
             @ForAll long seed, @ForAll @IntRange(min = 1, max = 100) int count) {
         // When
         FaultPlan plan = FaultPlan.of(seed, count, ALL);
@@ -43,7 +43,7 @@ class FaultPlanTest {
     }
 
     @Property(tries = 200)
-    void shouldLastAsLongAsItsKindMay(@ForAll long seed) {
+    void shouldKeepEachDurationWithinTheLimitsOfItsFaultKind(@ForAll long seed) {
         // When
         FaultPlan plan = FaultPlan.of(seed, 60, ALL);
 
@@ -58,7 +58,7 @@ class FaultPlanTest {
     }
 
     @Example
-    void shouldMostlyLastNoLongerThanIsUsualAndOfEachKindSometimes() {
+    void shouldExceedTheUsualDurationOnlySometimesButForEveryFaultKind() {
         // When
         List<PlannedFault> faults =
                 FaultPlan.crossed(1, 1000, ALL, 90).rounds().stream()
@@ -75,7 +75,7 @@ class FaultPlanTest {
     }
 
     @Property(tries = 50)
-    void shouldBeginWithEachKindBeforeOneComesTwice(@ForAll long seed) {
+    void shouldUseEachFaultKindBeforeRepeatingOne(@ForAll long seed) {
         // When
         FaultPlan plan = FaultPlan.of(seed, 4 * ALL.size(), ALL);
 
@@ -85,7 +85,7 @@ class FaultPlanTest {
     }
 
     @Property(tries = 50)
-    void shouldKeepToTheKindsThatWereAskedFor(@ForAll long seed) {
+    void shouldUseOnlyTheRequestedFaultKinds(@ForAll long seed) {
         // Given
         List<FaultKind> kinds = List.of(FaultKind.KAFKA_LOSS, FaultKind.HOST_FREEZE);
 
@@ -98,7 +98,7 @@ class FaultPlanTest {
     }
 
     @Example
-    void shouldRefuseToPlanNothing() {
+    void shouldRejectAnEmptyPlan() {
         assertThatThrownBy(() -> FaultPlan.of(1, 0, ALL))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> FaultPlan.of(1, 1, List.of()))

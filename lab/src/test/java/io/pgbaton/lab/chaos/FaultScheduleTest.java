@@ -26,7 +26,7 @@ class FaultScheduleTest {
     private final List<String> done = new CopyOnWriteArrayList<>();
 
     @Test
-    void shouldUndoWhatHasStruckAndTellBeforeTheLast() {
+    void shouldUndoInjectedFaultsAndNotifyBeforeUndoingTheLast() {
         // Given
         add(FaultKind.KAFKA_LOSS, 0, Duration.ZERO, SHORT);
         add(FaultKind.HOST_KILL, 0, SHORT.multipliedBy(4), SHORT);
@@ -44,7 +44,7 @@ class FaultScheduleTest {
 
     /** Undoing the first fault blocks until the second is undone, so both must run concurrently. */
     @Test
-    void shouldUndoSideBySide() {
+    void shouldUndoFaultsConcurrently() {
         // Given
         CountDownLatch second = new CountDownLatch(1);
         schedule.add(
@@ -71,7 +71,7 @@ class FaultScheduleTest {
     }
 
     @Test
-    void shouldNotWaitOnWhenABriefOneHasHadItsEffect() {
+    void shouldUndoABriefFaultOnceItHasHadItsEffect() {
         // Given
         add(FaultKind.HOST_KILL, BRIEF, Duration.ZERO, LONG);
 
@@ -84,7 +84,7 @@ class FaultScheduleTest {
 
     /** A fault lasts for its full planned duration even if injecting it took a long time. */
     @Test
-    void shouldCountTheTimeFromWhenItIsThere() {
+    void shouldCountAFaultsDurationFromTheEndOfItsInjection() {
         // Given
         List<Long> at = new CopyOnWriteArrayList<>();
         Duration lasts = Duration.ofMillis(120);
@@ -108,7 +108,7 @@ class FaultScheduleTest {
     }
 
     @Test
-    void shouldUndoEverythingWhenOneCannotStrike() {
+    void shouldUndoAllFaultsWhenOneCannotBeInjected() {
         // Given
         add(FaultKind.KAFKA_LOSS, 0, Duration.ZERO, LONG);
         schedule.add(
@@ -131,7 +131,7 @@ class FaultScheduleTest {
     }
 
     @Test
-    void shouldLetOneInThreeLastAsItIsPlanned() {
+    void shouldLetOneFaultInThreeLastItsPlannedDuration() {
         // Then
         assertThat(new PlannedFault(FaultKind.HOST_KILL, 0, SHORT, SHORT).brief()).isFalse();
         assertThat(new PlannedFault(FaultKind.HOST_KILL, BRIEF, SHORT, SHORT).brief()).isTrue();

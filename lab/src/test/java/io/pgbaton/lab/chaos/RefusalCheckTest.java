@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class RefusalCheckTest {
 
     @Test
-    void shouldBelieveWhatAFaultHasDone() {
+    void shouldAcceptARefusalThatAFaultExplains() {
         // When
         List<Violation> found =
                 RefusalCheck.check(
@@ -27,7 +27,7 @@ class RefusalCheckTest {
     }
 
     @Test
-    void shouldNotBelieveThatANodeIsAwayThatNoFaultTouched() {
+    void shouldRejectARefusalThatCallsAnUnaffectedNodeUnreachable() {
         // When
         List<Violation> found =
                 RefusalCheck.check(
@@ -39,7 +39,7 @@ class RefusalCheckTest {
     }
 
     @Test
-    void shouldNotBelieveAHoldThatNobodyAskedFor() {
+    void shouldRejectARefusalForAHoldThatWasNotRequested() {
         // When
         List<Violation> found =
                 RefusalCheck.check(List.of(refusal("on-hold", Map.of())), Set.of("pg1"));
@@ -49,7 +49,7 @@ class RefusalCheckTest {
     }
 
     @Test
-    void shouldNotBelieveInMissingNodesWhereEveryNodeIsThere() {
+    void shouldRejectARefusalForMissingNodesIfAllNodesAreUp() {
         // When
         List<Violation> found =
                 RefusalCheck.check(List.of(refusal("too-few-revoked", Map.of())), Set.of());

@@ -60,7 +60,7 @@ class CheckIT {
     }
 
     @Test
-    void shouldSayThatNothingIsLostOnlyWhileThatIsTrue() {
+    void shouldReportNoDataLossOnlyWhileThatIsTrue() {
         try (Strangers servers = Strangers.of(14)) {
             // Given
             Stranger db1 = servers.primary();
@@ -106,7 +106,7 @@ class CheckIT {
     }
 
     @Test
-    void shouldTellWhatWouldHurtWorstFirst() throws IOException {
+    void shouldReportTheMostSevereRiskFirst() throws IOException {
         try (Strangers servers = Strangers.of(14)) {
             // Given
             Stranger db1 =
@@ -205,7 +205,7 @@ class CheckIT {
     }
 
     @Test
-    void shouldStayWithTheClusterThatWasNamed() {
+    void shouldCheckOnlyTheSpecifiedCluster() {
         try (Strangers servers = Strangers.of(17)) {
             // Given
             Stranger named = servers.primary();
@@ -236,7 +236,7 @@ class CheckIT {
     }
 
     @Test
-    void shouldSayInOneLineWhyItCannotLook() throws IOException {
+    void shouldReportInOneLineWhyTheCheckCannotRun() throws IOException {
         try (Strangers servers = Strangers.of(17)) {
             // Given
             Stranger db1 = servers.primary("full_page_writes = off", "wal_log_hints = on");
@@ -270,7 +270,7 @@ class CheckIT {
     }
 
     @Test
-    void shouldTellWhatRepmgrWouldDo() throws IOException {
+    void shouldReportWhatRepmgrWouldDo() throws IOException {
         assumeTrue(
                 Files.exists(Stranger.programs(17).resolve("repmgrd")),
                 "this machine has no repmgr");

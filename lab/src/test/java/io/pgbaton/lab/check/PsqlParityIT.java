@@ -229,7 +229,7 @@ class PsqlParityIT {
     }
 
     @Test
-    void shouldFindTheSocketOfABuildFromSourceAndSayWhatTheStandbyNeeds() {
+    void shouldFindTheSocketOfASourceBuildAndReportWhatTheStandbyNeeds() {
         // When
         Checked checked = Checked.of(check(withSocketIn("/tmp")), Map.of(), "");
 
@@ -244,7 +244,7 @@ class PsqlParityIT {
      * The role is not allowed to connect to the database postgres, which the check uses by default.
      */
     @Test
-    void shouldTakePsqlsOptionsPasswordPromptAndDefaultDatabase() {
+    void shouldSupportPsqlsOptionsPasswordPromptAndDefaultDatabase() {
         // Given
         List<String> noTerminal = List.of("setsid", "--wait");
         String[] options = {"-h", "10.77.0.1", "-p", "5432", "-U", "tenant", "-W"};

@@ -15,7 +15,7 @@ class SmallClusterTest {
     private @TempDir Path folder;
 
     @Test
-    void shouldHaveAFileThatPgbatonTakes() {
+    void shouldHaveAValidClusterFile() {
         // Given
         RunFolder run = new RunFolder(folder);
         SmallCluster cluster = SmallCluster.of(30, run);
@@ -39,7 +39,7 @@ class SmallClusterTest {
      * cluster uses pg1 to pg4.
      */
     @Test
-    void shouldHaveNodesThatNoOtherClusterHas() {
+    void shouldHaveNodeNamesThatAreUniqueAcrossClusters() {
         // When
         RunFolder run = new RunFolder(folder);
 

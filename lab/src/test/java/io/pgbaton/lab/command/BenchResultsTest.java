@@ -31,7 +31,7 @@ class BenchResultsTest {
     private static final DrillOutcome NOBODY = outcome(Optional.empty());
 
     @Test
-    void shouldTellAProgramNoLossesWhereNoneWereCounted() throws IOException {
+    void shouldGiveNoLossCountInJsonIfLossesWereNotCounted() throws IOException {
         // When
         JsonNode json =
                 new ObjectMapper()
@@ -69,7 +69,7 @@ class BenchResultsTest {
     }
 
     @Test
-    void shouldShowAPersonADashWhereNoLossesWereCounted() {
+    void shouldPrintADashIfLossesWereNotCounted() {
         // When
         String line = BenchTable.line(1, SPLIT);
 

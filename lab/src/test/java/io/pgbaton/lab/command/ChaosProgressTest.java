@@ -18,7 +18,7 @@ class ChaosProgressTest {
             new ChaosProgress(new FaultPlan(1, Collections.nCopies(100, List.of(FAULT, FAULT))));
 
     @Test
-    void shouldTakeTheRestToBeAsQuickAsWhatIsOver() {
+    void shouldEstimateTheRemainingTimeFromCompletedRounds() {
         // Then
         assertThat(progress.after(4, Duration.ofSeconds(50)))
                 .isEqualTo(
@@ -28,7 +28,7 @@ class ChaosProgressTest {
     }
 
     @Test
-    void shouldHaveNothingLeftInTheEnd() {
+    void shouldShowNothingRemainingAfterTheLastRound() {
         // Then
         assertThat(progress.after(100, Duration.ofMinutes(61)))
                 .startsWith("200 of 200 faults in 1 h 01 min")

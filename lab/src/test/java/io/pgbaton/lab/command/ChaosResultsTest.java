@@ -38,7 +38,7 @@ class ChaosResultsTest {
                     List.of());
 
     @Test
-    void shouldTellAProgramEachFaultAndEachViolation() throws IOException {
+    void shouldReportEachFaultAndEachViolationInJson() throws IOException {
         // When
         JsonNode json = new ObjectMapper().readTree(ChaosJson.write(REPORT));
 
@@ -77,7 +77,7 @@ class ChaosResultsTest {
     }
 
     @Test
-    void shouldShowAPersonALineForEachKind() {
+    void shouldPrintALineForEachFaultKind() {
         // When
         List<String> lines = ChaosTable.of(REPORT);
 

@@ -44,7 +44,7 @@ class LabInputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-1", "0", "51", "500", "2.5", "many"})
-    void shouldSayInOneLineHowManyClustersThereCanBe(String clusters) {
+    void shouldReportTheAllowedNumberOfClustersInOneLine(String clusters) {
         // Given
         RestCommand rest = new RestCommand();
         new CommandLine(rest).parseArgs("--clusters", clusters);
@@ -63,7 +63,7 @@ class LabInputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--colocated", "--no-services", "--regions=80ms"})
-    void shouldMeasureRestWithEachServerOnAHostOfItsOwn(String option) {
+    void shouldMeasureIdleUsageOnlyWithEachServerOnItsOwnHost(String option) {
         // Given
         RestCommand rest = new RestCommand();
         new CommandLine(rest).parseArgs(option);
@@ -75,7 +75,7 @@ class LabInputTest {
     }
 
     @Test
-    void shouldRefuseAPlaceWhereResultsCannotBeWritten() {
+    void shouldRejectAnUnwritableResultsPath() {
         assertThatThrownBy(() -> JsonFile.check(folder.resolve("none/results.json")))
                 .isInstanceOf(LabFailure.class)
                 .hasMessageContaining(folder.resolve("none") + " is not a writable directory");
@@ -85,7 +85,7 @@ class LabInputTest {
     }
 
     @Test
-    void shouldWriteResultsWhereTheyWereAskedFor() throws IOException {
+    void shouldWriteResultsToTheRequestedPath() throws IOException {
         // Given
         Path file = folder.resolve("results.json");
         JsonFile json = new JsonFile();
@@ -100,7 +100,7 @@ class LabInputTest {
     }
 
     @Test
-    void shouldWriteNothingWhereNothingWasAskedFor() {
+    void shouldWriteNoResultsFileIfNoneWasRequested() {
         // Given
         JsonFile json = new JsonFile();
 

@@ -26,7 +26,7 @@ class RestResultsTest {
     private static final RestResult ELEVEN = result(11, new Cost("etcd", 4, 80, 50.126));
 
     @Test
-    void shouldShowAPersonALineForEachPart() {
+    void shouldPrintALineForEachComponent() {
         // When
         List<String> lines = RestTable.of(ONE.rest().costs());
 
@@ -37,7 +37,7 @@ class RestResultsTest {
     }
 
     @Test
-    void shouldTellAProgramOfEachRunAndOfEachFurtherCluster() throws IOException {
+    void shouldReportEachRunAndTheCostPerAdditionalClusterInJson() throws IOException {
         // When
         JsonNode json =
                 new ObjectMapper().readTree(RestJson.write(PLAN, "jvm", List.of(ONE, ELEVEN)));
@@ -54,7 +54,7 @@ class RestResultsTest {
     }
 
     @Test
-    void shouldTellOfNoFurtherClusterWhereThereIsNone() throws IOException {
+    void shouldReportNoAdditionalClusterIfThereIsNone() throws IOException {
         // When
         JsonNode json = new ObjectMapper().readTree(RestJson.write(PLAN, "jvm", List.of(ONE)));
 
@@ -63,7 +63,7 @@ class RestResultsTest {
     }
 
     @Test
-    void shouldNotCallItGoodWhereAPrimaryChangedMeanwhile() {
+    void shouldNotReportSuccessIfAPrimaryChangedDuringTheRun() {
         // Given
         Rest disturbed = new Rest(1, List.of(), List.of("orders"));
 

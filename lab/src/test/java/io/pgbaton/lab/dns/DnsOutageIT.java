@@ -104,7 +104,7 @@ class DnsOutageIT {
     }
 
     @Test
-    void shouldFailOverByServicesAndAPoolThatStartedWhileDnsWasSilent() {
+    void shouldFailOverWithServicesAndAPoolThatStartedDuringADnsOutage() {
         // Given
         Lab lab = CLUSTER.lab();
         String old = CLUSTER.topology().primary();

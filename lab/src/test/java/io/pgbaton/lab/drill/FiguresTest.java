@@ -39,7 +39,7 @@ class FiguresTest {
     }
 
     @Test
-    void shouldPassOverOtherEpochs() {
+    void shouldIgnoreOtherEpochs() {
         // Given
         List<Envelope> heard =
                 heard(topology(1, after(-500)), topology(2, after(230)), topology(3, after(900)));

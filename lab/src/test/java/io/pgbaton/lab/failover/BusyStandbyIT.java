@@ -23,7 +23,7 @@ class BusyStandbyIT {
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 
     @Test
-    void shouldEndAReportThatAFailoverWaitsFor() throws SQLException {
+    void shouldEndAStandbyQueryThatBlocksAFailover() throws SQLException {
         // Given
         String old = CLUSTER.topology().primary();
         List<String> standbys = List.copyOf(CLUSTER.topology().rule().voters());

@@ -89,7 +89,7 @@ class FailoverIT {
 
     /** Tests I14: a fenced primary is never left fenced indefinitely [H1]. */
     @Test
-    void shouldTakeTheOldPrimaryBackWhenAFalseAlarmMeetsALostVoter() {
+    void shouldReadoptTheOldPrimaryWhenAFalseAlarmCoincidesWithALostVoter() {
         // Given
         EtcdJsonClient etcd = ADOPTED.etcd();
         Topology before = ADOPTED.topology();

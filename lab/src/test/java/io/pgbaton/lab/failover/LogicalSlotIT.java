@@ -29,7 +29,7 @@ class LogicalSlotIT {
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 
     @Test
-    void shouldFindEachChangeAfterEachOfThreeMoves() throws SQLException {
+    void shouldDecodeEveryChangeAfterEachOfThreePromotions() throws SQLException {
         // Given
         everywhere("ALTER SYSTEM SET sync_replication_slots = on");
         everywhere("ALTER SYSTEM SET hot_standby_feedback = on");

@@ -119,7 +119,7 @@ class PhaseBoundaryIT {
     @ParameterizedTest(name = "{1} at {0}")
     @MethodSource("furtherBoundaries")
     @Tag("long-recovery")
-    void shouldDoSoAtTheOtherBoundaries(RecoveryPhase phase, ProcessFault fault) {
+    void shouldEndWithOneSealedPrimaryAndLoseNothingAtTheOtherBoundaries(RecoveryPhase phase, ProcessFault fault) {
         failOver(phase, fault);
     }
 
@@ -143,13 +143,13 @@ class PhaseBoundaryIT {
     }
 
     @Test
-    void shouldTakeTheOldPrimaryBackWhenTheDeciderDiesAtReadopting() {
+    void shouldReadoptTheOldPrimaryWhenTheDeciderDiesAtReadopting() {
         takeBack(ProcessFault.KILLED);
     }
 
     @Test
     @Tag("long-recovery")
-    void shouldTakeTheOldPrimaryBackWhenTheDeciderHangsAtReadopting() {
+    void shouldReadoptTheOldPrimaryWhenTheDeciderHangsAtReadopting() {
         takeBack(ProcessFault.FROZEN);
     }
 
@@ -187,7 +187,7 @@ class PhaseBoundaryIT {
      * A requested switchover goes through the same journal phases, and no client statement fails.
      */
     @Test
-    void shouldMoveTheRoleOnRequestWithoutAFailedStatement() {
+    void shouldSwitchOverOnRequestWithoutAFailedStatement() {
         // When
         DrillOutcome outcome;
         try (FailoverDrill drill = new FailoverDrill(lab, 4, 100, SwitchoverOrder::give)) {

@@ -66,7 +66,7 @@ class QuorumLossIT {
     }
 
     @Test
-    void shouldLeaveAPrimaryThatLivesAlone() throws SQLException {
+    void shouldNotDemoteARunningPrimary() throws SQLException {
         // Given
         Topology before = ADOPTED.topology();
         PostgresServer primary = lab.node(before.primary());
@@ -94,7 +94,7 @@ class QuorumLossIT {
     }
 
     @Test
-    void shouldPromoteNobodyBeforeTheQuorumIsBack() {
+    void shouldPromoteNoStandbyBeforeTheQuorumIsBack() {
         // Given
         DeadUnwatched dead = new DeadUnwatched();
 

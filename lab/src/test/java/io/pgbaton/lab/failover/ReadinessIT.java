@@ -36,7 +36,7 @@ class ReadinessIT {
      * only at startup.
      */
     @Test
-    void shouldTellWhatAFailoverWouldBreakAt() {
+    void shouldReportWhatWouldMakeAFailoverFail() {
         // Given
         String primary = CLUSTER.topology().primary();
         List<String> standbys = VIEW.standbys();
@@ -122,7 +122,7 @@ class ReadinessIT {
     }
 
     @Test
-    void shouldCopyANodeAnewWhoseWalIsGone() {
+    void shouldRecloneANodeWhoseWalIsGone() {
         // Given
         String away = VIEW.standbys().getFirst();
         PostgresServer primary = CLUSTER.lab().node(CLUSTER.topology().primary());

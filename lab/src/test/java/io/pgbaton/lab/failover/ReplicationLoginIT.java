@@ -121,7 +121,7 @@ class ReplicationLoginIT {
     /** Simulates a cluster that was set up with the grants.sql of an earlier release. */
     @Test
     @Tag("long-recovery")
-    void shouldSayThatTheLoginIsUntestedWithoutTheFunction() {
+    void shouldReportTheLoginAsUntestedWithoutTheTestFunction() {
         // When
         VIEW.primary()
                 .asSuperuser("ALTER FUNCTION pgbaton.test_replication_login RENAME TO hidden");

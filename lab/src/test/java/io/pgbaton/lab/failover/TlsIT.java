@@ -68,12 +68,12 @@ class TlsIT {
     }
 
     @Test
-    void shouldEncryptWhereNothingElseIsTaken() {
+    void shouldUseTlsIfTheServerRequiresIt() {
         assertThatCode(() -> dial(Encryption.WHERE_DEMANDED)).doesNotThrowAnyException();
     }
 
     @Test
-    void shouldTellThatTheAuthorityIsUnknown() {
+    void shouldReportAnUnknownCertificateAuthority() {
         // Given
         Path other = certificates().certificate(Certificates.COMMAND);
 
@@ -86,7 +86,7 @@ class TlsIT {
     }
 
     @Test
-    void shouldTellThatTheCertificateHasAnotherName() {
+    void shouldReportACertificateNameMismatch() {
         // Given
         present(Set.of("elsewhere.example.org"), Duration.ofDays(1));
 
@@ -99,7 +99,7 @@ class TlsIT {
     }
 
     @Test
-    void shouldTellThatTheCertificateHasExpired() {
+    void shouldReportAnExpiredCertificate() {
         // Given
         present(Set.of(standby().address()), Duration.ofDays(-1));
 
@@ -112,7 +112,7 @@ class TlsIT {
     }
 
     @Test
-    void shouldAnswerByHttpsWhoShowsTheToken() throws Exception {
+    void shouldRespondOverHttpsToClientsWithTheToken() throws Exception {
         // Given
         String token = Files.readString(new Secrets(CLUSTER.lab().run()).tokenFile()).strip();
         HttpRequest.Builder page =
@@ -137,7 +137,7 @@ class TlsIT {
     }
 
     @Test
-    void shouldTellWhatTheMonitorsSee() throws Exception {
+    void shouldReportTheMonitorsObservations() throws Exception {
         JsonNode status =
                 Json.mapper().readTree(LabAdoption.cli(CLUSTER.lab(), "status", "--json"));
 
@@ -151,7 +151,7 @@ class TlsIT {
      * health-monitors.
      */
     @Test
-    void shouldFailOverAndTakeTheOldPrimaryBackWithCertificatesThatWereReplaced() {
+    void shouldFailOverAndRejoinTheOldPrimaryWithReplacedCertificates() {
         // Given
         Lab lab = CLUSTER.lab();
         lab.renewCertificates();

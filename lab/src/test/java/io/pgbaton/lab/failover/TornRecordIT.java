@@ -37,7 +37,7 @@ class TornRecordIT {
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 
     @Test
-    void shouldSealAlthoughNoStandbyHasTheLastRecordWhole() {
+    void shouldSealAlthoughTheLastWalRecordIsIncompleteOnEveryStandby() {
         // Given
         String old = CLUSTER.topology().primary();
         PostgresServer primary = CLUSTER.lab().node(old);

@@ -16,7 +16,7 @@ class BoundaryAgentTest {
             Journal.begin(Epoch.FIRST, 1, Journal.Kind.FAILOVER, "pg1", "-", Instant.EPOCH);
 
     @Test
-    void shouldPassOverTheJournalsOfOtherClusters() {
+    void shouldIgnoreTheJournalsOfOtherClusters() {
         assertThatCode(() -> BoundaryAgent.committed(recoveryOf("another")))
                 .doesNotThrowAnyException();
         assertThatCode(() -> BoundaryAgent.committed(recoveryOf(LabClusterFile.CLUSTER)))

@@ -51,7 +51,7 @@ class GatewayIT {
     private final HttpClient http = HttpClient.newHttpClient();
 
     @Test
-    void shouldSayWhatStatusSays() throws Exception {
+    void shouldReportTheSameAsTheStatusCommand() throws Exception {
         await().atMost(SOON).untilAsserted(this::saysWhatStatusSays);
         assertThat(get("api/v1/clusters/none").statusCode()).isEqualTo(404);
     }
@@ -75,7 +75,7 @@ class GatewayIT {
 
     /** A standby with paused replay still flushes WAL, but its queries return stale data. */
     @Test
-    void shouldLeadReadsAwayFromAStandbyThatShowsOldData() {
+    void shouldRouteReadsAwayFromAStandbyWithStaleData() {
         // Given
         PostgresServer standby =
                 LAB.lab().nodes().stream()
@@ -126,7 +126,7 @@ class GatewayIT {
     }
 
     @Test
-    void shouldShowTheWritesMoveAndSayWhenItIsSilent() {
+    void shouldShowASwitchoverInTheConsoleAndWarnWhenUpdatesStop() {
         String before = LAB.topology().primary();
         try (Browser browser = Browser.start()) {
             // Given
@@ -154,7 +154,7 @@ class GatewayIT {
     }
 
     @Test
-    void shouldTellAReceiverUntilItAcceptsAndOfAnEndThatNoGatewaySaw() throws Exception {
+    void shouldRetryNotificationsAndReportAnAlertResolvedWhileNoGatewayRan() throws Exception {
         try (WebhookReceiver inbox = new WebhookReceiver();
                 Store store = EtcdStore.connect(List.of(LAB.lab().etcdEndpoints().split(",")));
                 AlertBoard board = new AlertBoard(store, CLUSTER, null, event -> {})) {
@@ -203,7 +203,7 @@ class GatewayIT {
      * stored.
      */
     @Test
-    void shouldTellAReceiverThatEtcdIsAway() throws Exception {
+    void shouldNotifyAReceiverThatEtcdIsUnavailable() throws Exception {
         try (WebhookReceiver inbox = new WebhookReceiver()) {
             // Given
             inbox.works(true);

@@ -53,7 +53,7 @@ class MonitoringIT {
     @TempDir Path folder;
 
     @Test
-    void shouldKeepTheRulesOfTheirTests() throws Exception {
+    void shouldPassThePromtoolTestsOfTheAlertRules() throws Exception {
         // When
         Process tests =
                 program("promtool", "test", "rules", FILES + "/pgbaton.rules.test.yml").start();

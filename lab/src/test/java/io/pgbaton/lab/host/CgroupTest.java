@@ -14,7 +14,7 @@ class CgroupTest {
     private @TempDir Path folder;
 
     @Test
-    void shouldTellTheTimeOfUserAndSystemTogether() throws IOException {
+    void shouldReportTheSumOfUserAndSystemCpuTime() throws IOException {
         // Given
         Files.writeString(
                 folder.resolve("cpu.stat"),
@@ -33,7 +33,7 @@ class CgroupTest {
     }
 
     @Test
-    void shouldHaveUsedNothingWhereThereIsNone() {
+    void shouldReportZeroUsageIfTheCgroupDoesNotExist() {
         // When
         Duration time = new Cgroup(folder.resolve("none")).processorTime();
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class IdleProcessorsTest {
 
     @Test
-    void shouldCountIdleAndWaitingAsTimeToSpare() {
+    void shouldCountIdleAndIoWaitAsSpareCpuTime() {
         // Given
         var before = IdleProcessors.Ticks.parse("cpu  100 0 100 700 100 0 0 0 0 0");
         var after = IdleProcessors.Ticks.parse("cpu  130 0 110 740 120 0 0 0 0 0");
@@ -21,7 +21,7 @@ class IdleProcessorsTest {
     }
 
     @Test
-    void shouldNotCountGuestsTwice() {
+    void shouldNotCountGuestTimeTwice() {
         // Given
         var before = IdleProcessors.Ticks.parse("cpu  0 0 0 0 0 0 0 0 0 0");
 
@@ -33,7 +33,7 @@ class IdleProcessorsTest {
     }
 
     @Test
-    void shouldCallNoTimeAtAllIdle() {
+    void shouldTreatAnEmptyIntervalAsIdle() {
         // Given
         var now = IdleProcessors.Ticks.parse("cpu  1 2 3 4 5 6 7 8 0 0");
 

@@ -14,7 +14,7 @@ class ProcessMemoryTest {
     private @TempDir Path folder;
 
     @Test
-    void shouldFindTheLineOfThisVeryName() throws IOException {
+    void shouldReadTheLineWithExactlyTheGivenFieldName() throws IOException {
         // Given
         Path rollup =
                 Files.writeString(
@@ -32,7 +32,7 @@ class ProcessMemoryTest {
     }
 
     @Test
-    void shouldTellOfAProcessThatRuns() {
+    void shouldReportTheMemoryOfARunningProcess() {
         // When
         ProcessMemory own = ProcessMemory.of(ProcessHandle.current().pid()).orElseThrow();
 
@@ -42,7 +42,7 @@ class ProcessMemoryTest {
     }
 
     @Test
-    void shouldTellNothingOfAProcessThatHasEnded() throws IOException, InterruptedException {
+    void shouldReportNothingForAProcessThatHasExited() throws IOException, InterruptedException {
         // Given
         Process process = new ProcessBuilder("true").start();
         process.waitFor();

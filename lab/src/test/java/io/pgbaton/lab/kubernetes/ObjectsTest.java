@@ -145,7 +145,7 @@ class ObjectsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lab", "lab-patroni", "lab-three-nodes", "staging", "production"})
-    void shouldBuildWhatKubernetesKnows(String overlay) throws IOException {
+    void shouldBuildOnlyValidKubernetesObjects(String overlay) throws IOException {
         // When
         List<JsonNode> objects = built(overlay);
 
@@ -201,7 +201,7 @@ class ObjectsTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {"lab", "lab-patroni", "staging", "production"})
-    void shouldLetMonitorsSeeEachOther(String overlay) throws IOException {
+    void shouldMatchAllMonitorsInTheSelectorThatSpreadsThem(String overlay) throws IOException {
         // When
         List<JsonNode> selectors =
                 pods(overlay, "health-monitor-").stream()
@@ -247,7 +247,7 @@ class ObjectsTest {
      * Read-only standbys need the list of all nodes, because they follow whichever node is left.
      */
     @Test
-    void shouldTellReadersOfAllNodes() throws IOException {
+    void shouldGiveReadOnlyStandbysTheListOfAllNodes() throws IOException {
         // When
         JsonNode reader = pods("more", "postgres-reader").getFirst();
 
@@ -265,7 +265,7 @@ class ObjectsTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {"lab", "staging", "production"})
-    void shouldLeaveRoomForADrillBesideTheScheduler(String overlay) throws IOException {
+    void shouldLeaveResourcesForADrillInTheSchedulersContainer(String overlay) throws IOException {
         // When
         JsonNode scheduler = pods(overlay, "backup-scheduler").getFirst();
 
@@ -280,7 +280,7 @@ class ObjectsTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {"lab", "staging", "production"})
-    void shouldShowTheGatewayTheReceivers(String overlay) throws IOException {
+    void shouldMountTheReceiversSecretInTheGateway(String overlay) throws IOException {
         // When
         JsonNode gateway = pods(overlay, "gateway").getFirst();
 
@@ -301,7 +301,7 @@ class ObjectsTest {
         "pgbouncer, app pgbaton pgbaton_monitor token, pgbouncer services",
         "etcd, '', etcd"
     })
-    void shouldShowEachPodTheSecretsThatItNeeds(String name, String passwords, String others)
+    void shouldGiveEachPodTheSecretsThatItNeeds(String name, String passwords, String others)
             throws IOException {
         // When
         List<JsonNode> pods = pods("production", name);
@@ -373,7 +373,7 @@ class ObjectsTest {
      * permission.
      */
     @Test
-    void shouldShowKubernetesAccountToTheCoordinatorAlone() throws IOException {
+    void shouldGiveTheServiceAccountOnlyToTheCoordinator() throws IOException {
         // When
         List<String> mounts =
                 pods("production", "").stream()
@@ -408,7 +408,7 @@ class ObjectsTest {
 
     /** Each value is defined once, in values.yaml, and must reach every object that uses it. */
     @Test
-    void shouldPutValuesWhereTheyBelong() throws IOException {
+    void shouldPropagateEachValueToTheObjectsThatUseIt() throws IOException {
         // Given
         Path values = folder.resolve("k8s/overlays/staging/values.yaml");
         String before = Files.readString(values);
@@ -444,7 +444,7 @@ class ObjectsTest {
 
     /** Running make-secrets again must not replace credentials that are in use. */
     @Test
-    void shouldKeepSecretsThatAreGood() throws IOException {
+    void shouldNotReplaceValidSecrets() throws IOException {
         // Given
         Path secrets = folder.resolve("k8s/overlays/lab/secrets");
         String password = Files.readString(secrets.resolve("pgbaton"));
@@ -486,7 +486,7 @@ class ObjectsTest {
     }
 
     @Test
-    void shouldDeclareAClusterAndAJobThatRead() throws IOException {
+    void shouldShipAValidClusterFileAndBackupJob() throws IOException {
         // Given
         Path k8s = checkout().resolve("k8s");
 
@@ -540,7 +540,7 @@ class ObjectsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"replica: 3", "replicas: three", "template: { spec: { container: [] } }"})
-    void shouldNoticeWhatKubernetesRefuses(String spec) throws IOException {
+    void shouldRejectInvalidKubernetesObjects(String spec) throws IOException {
         String deployment = "apiVersion: apps/v1\nkind: Deployment\nspec: { " + spec + " }\n";
         assertThat(objects(deployment))
                 .hasSize(1)

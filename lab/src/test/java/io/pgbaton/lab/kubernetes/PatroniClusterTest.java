@@ -33,7 +33,7 @@ class PatroniClusterTest {
 
     @Test
     @Order(1)
-    void shouldMoveTheRoleWithoutAFailedStatement() {
+    void shouldSwitchOverWithoutAFailedStatement() {
         // Given
         String before = CLUSTER.primary().name();
 
@@ -47,7 +47,7 @@ class PatroniClusterTest {
 
     @Test
     @Order(2)
-    void shouldHandTheRoleOnWhenTheLeadersPodIsDeleted() {
+    void shouldPromoteAnotherNodeWhenTheLeadersPodIsDeleted() {
         // Given
         String before = CLUSTER.primary().name();
 
@@ -76,7 +76,7 @@ class PatroniClusterTest {
 
     @Test
     @Order(4)
-    void shouldHaveKeptWhatWasAcknowledged() {
+    void shouldHaveKeptAllAcknowledgedWrites() {
         assertThat(CLUSTER.lost()).isEmpty();
     }
 }

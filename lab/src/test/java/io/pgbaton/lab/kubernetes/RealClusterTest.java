@@ -40,7 +40,7 @@ class RealClusterTest {
 
     @Test
     @Order(1)
-    void shouldHandTheRoleOnWhenThePrimarysPodIsDeleted() {
+    void shouldPromoteAnotherNodeWhenThePrimarysPodIsDeleted() {
         // Given
         String before = CLUSTER.primary().name();
 
@@ -85,7 +85,7 @@ class RealClusterTest {
 
     @Test
     @Order(4)
-    void shouldTakeMembersOfEtcdBackThatHaveLostTheirVolumes() {
+    void shouldRejoinEtcdMembersThatHaveLostTheirVolumes() {
         for (String pod : List.of("etcd-1", "etcd-2")) {
             // When
             KUBECTL.run("delete", "pvc", "data-" + pod, "--wait=false");
@@ -127,7 +127,7 @@ class RealClusterTest {
 
     @Test
     @Order(7)
-    void shouldHaveKeptWhatWasAcknowledged() {
+    void shouldHaveKeptAllAcknowledgedWrites() {
         assertThat(CLUSTER.lost()).isEmpty();
     }
 }

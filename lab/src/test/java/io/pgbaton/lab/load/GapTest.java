@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class GapTest {
 
     @Test
-    void shouldBeTheLongestStretchBetweenNeighbours() {
+    void shouldBeTheLongestIntervalBetweenConsecutiveAcknowledgements() {
         // Given
         long[] times = {30, 10, 20, 90, 100};
 
@@ -32,7 +32,7 @@ class GapTest {
     }
 
     @Test
-    void shouldPassOverWhatIsOutsideTheWindow() {
+    void shouldIgnoreAcknowledgementsOutsideTheWindow() {
         // Given
         long[] times = {1, 500, 900, 2000};
 
@@ -56,7 +56,7 @@ class GapTest {
     }
 
     @Test
-    void shouldBearMonotonicTimesThatWrapAround() {
+    void shouldHandleMonotonicTimesThatWrapAround() {
         // Given
         long from = Long.MAX_VALUE - 10;
         long[] times = {from + 5, from + 40};

@@ -64,7 +64,7 @@ class LoadClientIT {
     }
 
     @Test
-    void shouldGoOnAfterAnOutageAndTellItsGap() {
+    void shouldResumeAfterAnOutageAndReportTheGap() {
         try (LoadClient load = start()) {
             // Given
             long begin = System.nanoTime();

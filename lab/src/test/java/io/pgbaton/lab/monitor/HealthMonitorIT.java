@@ -79,7 +79,7 @@ class HealthMonitorIT {
     }
 
     @Test
-    void shouldTellWhatEachNodeIs() {
+    void shouldReportEachNodesRole() {
         await().atMost(SOON)
                 .untilAsserted(
                         () -> {
@@ -122,7 +122,7 @@ class HealthMonitorIT {
     }
 
     @Test
-    void shouldLetPgBouncerEndInGoodOrder() {
+    void shouldLetPgBouncerShutDownCleanly() {
         // Given
         String pgbouncer = lab.pgbouncer().name();
         await().atMost(SOON)
@@ -134,7 +134,7 @@ class HealthMonitorIT {
     }
 
     @Test
-    void shouldSeeTwoRefusalsAndTheStandbysCutOffWhenThePrimaryIsKilled() {
+    void shouldSeeTwoRefusedConnectionsAndDisconnectedStandbysWhenThePrimaryIsKilled() {
         // Given
         SEEN.clear();
         // When
@@ -162,7 +162,7 @@ class HealthMonitorIT {
     }
 
     @Test
-    void shouldCallAFrozenPrimarySilentAndNeverRefused() {
+    void shouldReportAFrozenPrimaryAsSilentAndNeverAsRefused() {
         // Given
         SEEN.clear();
         // When

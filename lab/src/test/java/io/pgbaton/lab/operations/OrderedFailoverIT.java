@@ -52,7 +52,7 @@ class OrderedFailoverIT {
     }
 
     @Test
-    void shouldWaitForAPersonBeyondTheFleetsBudget() {
+    void shouldWaitForAnOperatorWhenTheFleetBudgetIsExhausted() {
         // Given
         Topology before = ADOPTED.topology();
         FleetLedger busy = FleetLedger.EMPTY;
@@ -86,7 +86,7 @@ class OrderedFailoverIT {
     }
 
     @Test
-    void shouldGoWithoutAVoterOnSomebodysWordOnly() {
+    void shouldFailOverWithoutAVoterOnlyWhenAnOperatorForcesIt() {
         // Given
         Topology before = ADOPTED.topology();
         String missing = before.rule().voters().first();
@@ -130,7 +130,7 @@ class OrderedFailoverIT {
     }
 
     @Test
-    void shouldPointToTheSwitchoverWhileAllIsWell() {
+    void shouldSuggestASwitchoverWhileTheClusterIsHealthy() {
         // Given
         Topology before = ADOPTED.topology();
 

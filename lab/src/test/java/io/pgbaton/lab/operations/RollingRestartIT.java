@@ -45,7 +45,7 @@ class RollingRestartIT {
     }
 
     @Test
-    void shouldBringASettingToEveryNodeAndLoseNothing() throws SQLException {
+    void shouldApplyASettingToEveryNodeAndLoseNothing() throws SQLException {
         // Given
         Topology before = ADOPTED.topology();
         lab.nodes()

@@ -117,7 +117,7 @@ class PatroniIT {
 
     @Test
     @Order(1)
-    void shouldBeCheckedByWhatPatroniSays() {
+    void shouldBaseTheCheckOnWhatPatroniReports() {
         // Given
         String hosts = "host=" + lab.nodes().getLast().address() + " user=" + Role.MONITOR.user();
         String password = lab.nodes().getFirst().secrets().password(Role.MONITOR);
@@ -196,7 +196,7 @@ class PatroniIT {
 
     @Test
     @Order(3)
-    void shouldGoOnWhenThePrimaryDies() throws SQLException {
+    void shouldResumeWritesWhenThePrimaryDies() throws SQLException {
         // When
         DrillOutcome killed = drill(Lab::kill);
 

@@ -50,7 +50,7 @@ class PipelineIT {
     }
 
     @Test
-    void shouldBringAChangeIntoForceAndMeasureASwitchover() throws IOException {
+    void shouldApplyAChangeAndMeasureASwitchover() throws IOException {
         // Given
         String before = ADOPTED.topology().primary();
         inGit("2m", file -> file.replace("blockAfter: 0s", "blockAfter: 7s"));
@@ -76,7 +76,7 @@ class PipelineIT {
     }
 
     @Test
-    void shouldStopWhereTheClusterIsNotWell() throws IOException {
+    void shouldStopIfTheClusterIsUnhealthy() throws IOException {
         // Given
         inGit("1s", UnaryOperator.identity());
         LabAdoption.cli(lab, "hold", "--reason", "new disks");

@@ -31,7 +31,7 @@ class WrittenFileTest {
     }
 
     @Test
-    void shouldLeaveWhatPeopleHaveChanged() throws Exception {
+    void shouldPreserveManualEdits() throws Exception {
         // Given
         String theirs = TEXT.replace("off", "on") + "own = yes\n";
         Files.writeString(file, theirs);
@@ -45,7 +45,7 @@ class WrittenFileTest {
     }
 
     @Test
-    void shouldPutItsOwnChangesToTheirs() throws Exception {
+    void shouldMergeItsOwnChangesWithManualEdits() throws Exception {
         // Given
         Files.writeString(file, TEXT + "own = yes\n");
 
@@ -58,7 +58,7 @@ class WrittenFileTest {
     }
 
     @Test
-    void shouldRefuseByNameWhatBothHaveChangedUntilAPersonHasMergedIt() throws Exception {
+    void shouldNameAndRefuseAConflictUntilItIsMergedManually() throws Exception {
         // Given
         String theirs = TEXT.replace("= 3", "= 9");
         Files.writeString(file, theirs);
@@ -84,7 +84,7 @@ class WrittenFileTest {
     }
 
     @Test
-    void shouldKeepAFileOfWhichNobodyKnowsWhoseItIsBesideItsOwn() throws Exception {
+    void shouldKeepAFileOfUnknownOriginNextToItsOwn() throws Exception {
         // Given
         Path found = folder.resolve("found.conf");
         Files.writeString(found, "older = yes\n");

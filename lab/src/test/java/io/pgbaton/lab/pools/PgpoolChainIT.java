@@ -100,7 +100,7 @@ class PgpoolChainIT {
 
     /** A node that an operator detached from pgpool-II must stay detached during the switchover. */
     @Test
-    void shouldFailNoStatementInASwitchoverAndGoOnWhenThePrimaryDies() {
+    void shouldFailNoStatementInASwitchoverAndResumeWritesWhenThePrimaryDies() {
         // Given
         Lab lab = ADOPTED.lab();
         long pgpool = lab.pid("pgpool1").orElseThrow();
@@ -130,7 +130,7 @@ class PgpoolChainIT {
      * primary.
      */
     @Test
-    void shouldLeadAPgpoolToANewPrimaryThatItNeverHeardOf() {
+    void shouldRoutePgpoolToANewPrimaryAfterItMissedTheFailover() {
         // Given
         Lab lab = ADOPTED.lab();
         String dead = ADOPTED.topology().primary();

@@ -68,7 +68,7 @@ class PgpoolFactsIT {
 
     @Test
     @Order(2)
-    void shouldTellThatAPersonTookANodeOut() {
+    void shouldRecognizeANodeThatAnOperatorDetached() {
         // Given: some time has passed, because nodes that go down in the second in which pgpool-II
         // selects its primary are not attributed to an operator
         Instant leads = Instant.now();
@@ -89,7 +89,7 @@ class PgpoolFactsIT {
 
     @Test
     @Order(3)
-    void shouldTellNodesApartThatWentWithThePrimaryAndRefuseTheSameOrder() throws SQLException {
+    void shouldRecognizeNodesDetachedWithThePrimaryAndRejectARepeatedCommand() throws SQLException {
         // Given
         try (Connection connection = lab.node("pg2").connect(Role.CONTROL, "postgres");
                 Statement statement = connection.createStatement()) {

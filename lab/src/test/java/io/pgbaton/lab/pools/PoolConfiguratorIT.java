@@ -107,7 +107,7 @@ class PoolConfiguratorIT {
     }
 
     @Test
-    void shouldTurnThePoolToANewEpochAndRecordIt() {
+    void shouldRerouteThePoolForANewEpochAndRecordIt() {
         // When
         seal("pg2");
         // Then
@@ -124,7 +124,7 @@ class PoolConfiguratorIT {
      * connection.
      */
     @Test
-    void shouldRunAStatementWhereItWasNotPrepared() throws Exception {
+    void shouldRunAPreparedStatementOnAnotherServerConnection() throws Exception {
         // Given
         Properties driver = new Properties();
         driver.setProperty("prepareThreshold", "1");
@@ -144,7 +144,7 @@ class PoolConfiguratorIT {
     }
 
     @Test
-    void shouldPauseAtSuspicionForTheBoundOnly() {
+    void shouldPauseOnSuspicionOnlyUpToTheTimeLimit() {
         // When
         put(
                 Key.suspicion(CLUSTER),
@@ -180,7 +180,7 @@ class PoolConfiguratorIT {
     }
 
     @Test
-    void shouldRepairAFragmentEditedByHand() throws Exception {
+    void shouldRepairAManuallyEditedIncludeFile() throws Exception {
         // Given
         Path fragment = lab.pgbouncer().fragment();
         String right = Files.readString(fragment);
@@ -194,7 +194,7 @@ class PoolConfiguratorIT {
     }
 
     @Test
-    void shouldServeTheRightEpochAfterARestartOfPgBouncer() {
+    void shouldRouteByTheCurrentEpochAfterARestartOfPgBouncer() {
         // Given
         lab.kill(lab.pgbouncer().host());
         seal("pg2");
@@ -216,7 +216,7 @@ class PoolConfiguratorIT {
     }
 
     @Test
-    void shouldHoldManyDatabasesOnAFewConnections() throws Exception {
+    void shouldPauseManyDatabasesOverAFewConnections() throws Exception {
         // Given
         String names = IntStream.range(1, 55).mapToObj(i -> ", d" + i).collect(joining());
         put(Key.spec(CLUSTER), spec(declared.replace("[orders]", "[orders" + names + "]")));
@@ -257,7 +257,7 @@ class PoolConfiguratorIT {
      * for that would block a switchover forever.
      */
     @Test
-    void shouldWaitForNobodyInSessionMode() throws Exception {
+    void shouldNotWaitForClientsInSessionMode() throws Exception {
         // Given
         console("SET pool_mode = 'session'", "paused");
         Epoch next = new Epoch(epoch + 1);
@@ -285,7 +285,7 @@ class PoolConfiguratorIT {
      * as an operator would.
      */
     @Test
-    void shouldLeaveADatabasePausedThatAPersonPaused() throws Exception {
+    void shouldNotResumeADatabaseThatAnOperatorPaused() throws Exception {
         // Given
         soon(
                 () -> {
@@ -315,7 +315,7 @@ class PoolConfiguratorIT {
     }
 
     @Test
-    void shouldLetPgBouncerEndInGoodOrder() {
+    void shouldLetPgBouncerShutDownCleanly() {
         // Given
         String pgbouncer = lab.pgbouncer().name();
 
@@ -332,7 +332,7 @@ class PoolConfiguratorIT {
     }
 
     @Test
-    void shouldGoOnWithOneConfiguratorOfTwo() {
+    void shouldKeepWorkingWithOneOfTwoConfigurators() {
         // Given
         lab.kill("configurator-1");
         // When

@@ -45,7 +45,7 @@ class LockedSessionIT {
     }
 
     @Test
-    void I11_shouldEndWhatAnOlderDeciderHasInFlight() throws NodeException {
+    void I11_shouldTerminateAnOlderDecidersRunningStatement() throws NodeException {
         // Given
         try (ControlSession older = open(OLDER)) {
             CompletableFuture<?> sleeps = start(() -> older.execute("select pg_sleep(3600)"));
@@ -75,7 +75,7 @@ class LockedSessionIT {
      * it resumes.
      */
     @Test
-    void I11_shouldTakeTheLockOnlyOnceALateStatementCanNotComeAnyMore() throws Exception {
+    void I11_shouldTakeTheLockOnlyOnceALateStatementCanNoLongerRun() throws Exception {
         // Given
         try (ControlSession older = open(OLDER)) {
             StoppedProcess stalled = StoppedProcess.of(pidOf(older));
@@ -96,7 +96,7 @@ class LockedSessionIT {
     }
 
     @Test
-    void I12_shouldRefuseAnOlderDeciderOnceTheNodeHasPromisedMore() throws NodeException {
+    void I12_shouldRefuseAnOlderDeciderOnceTheNodeHasAHigherPromise() throws NodeException {
         // Given
         try (ControlSession newer = open(NEWER)) {
             newer.raisePromise();

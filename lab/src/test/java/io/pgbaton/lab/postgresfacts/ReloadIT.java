@@ -42,7 +42,7 @@ class ReloadIT {
      * keeps its values.
      */
     @Test
-    void T12_shouldReadWhatWasWrittenSinceTheReloadThatAnIdleSessionSleptThrough()
+    void T12_shouldLoadSettingsWrittenAfterAReloadInASessionThatWasIdleDuringIt()
             throws SQLException {
         // Given
         FactsNode primary = facts.primary();
@@ -68,7 +68,7 @@ class ReloadIT {
      * reload is done.
      */
     @Test
-    void T13_shouldTakeAConnectionOnlyOnceTheFilesAreReadThatItWasAskedToReadBefore()
+    void T13_shouldAcceptAConnectionOnlyAfterAPendingReloadHasFinished()
             throws SQLException {
         // Given
         FactsNode primary = facts.primary();

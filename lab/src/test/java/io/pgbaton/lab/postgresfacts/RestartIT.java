@@ -46,7 +46,7 @@ class RestartIT {
 
     /** T4: a promise survives an immediate shutdown. */
     @Test
-    void T4_shouldKeepAPromiseOverAnImmediateStop() {
+    void T4_shouldKeepAPromiseAcrossAnImmediateShutdown() {
         // Given
         FactsNode standby = facts.standby("pg2");
         standby.set(Promise.SETTING, OWN);

@@ -33,7 +33,7 @@ class RevocationIT {
      * none in pg_stat_wal_receiver.
      */
     @Test
-    void T2_shouldShowAConnectingReceiverInActivityOnly() {
+    void T2_shouldShowAConnectingWalReceiverOnlyInPgStatActivity() {
         // Given
         FactsNode standby = facts.standby("pg2");
 
@@ -50,7 +50,7 @@ class RevocationIT {
      * pg_stat_wal_receiver can show no receiver, yet the standby later receives more WAL.
      */
     @Test
-    void T2_shouldMoveThePositionAfterNoReceiverWasSeenWhenTheStartupProcessIsStalled() {
+    void T2_shouldReceiveMoreWalAfterNoReceiverWasSeenWhenTheStartupProcessIsStalled() {
         // Given
         FactsNode standby = facts.standby("pg2");
         dialFrozenPrimary(standby);

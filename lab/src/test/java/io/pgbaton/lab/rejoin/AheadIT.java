@@ -32,7 +32,7 @@ class AheadIT {
 
     /** The standby received WAL that no other standby did, and was frozen during the failover. */
     @Test
-    void shouldRecloneAStandbyThatHasMoreThanTheNewPrimary() {
+    void shouldRecloneAStandbyThatHasMoreWalThanTheNewPrimary() {
         // Given
         LabAdoption.reapply(CLUSTER.lab(), text -> text + "  rejoin: { reclone: automatic }\n");
         Topology before = CLUSTER.topology();

@@ -40,7 +40,7 @@ class MidPromotionIT {
 
     @Test
     @Order(2)
-    void shouldPromoteWhoWasKilledInMidPromotionOnceItIsBack() throws IOException, SQLException {
+    void shouldPromoteACandidateKilledInMidPromotionOnceItIsBack() throws IOException, SQLException {
         // Given
         Topology before = CLUSTER.topology();
         PostgresServer primary = CLUSTER.lab().node(before.primary());
@@ -68,7 +68,7 @@ class MidPromotionIT {
      */
     @Test
     @Order(1)
-    void shouldRebuildWhoWasKilledInMidPromotionAndStartedAsItWas() throws IOException {
+    void shouldRecloneACandidateKilledInMidPromotionAndRestartedUnchanged() throws IOException {
         // Given
         LabAdoption.reapply(
                 CLUSTER.lab(),

@@ -29,7 +29,7 @@ class PackagedLayoutIT {
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 
     @Test
-    void shouldComeBackWithWhatIsItsOwn() throws IOException {
+    void shouldRejoinAndKeepItsNodeSpecificFiles() throws IOException {
         // Given
         String old = CLUSTER.topology().primary();
         Path home = CLUSTER.lab().run().of(old);

@@ -44,7 +44,7 @@ class RejoinIT {
     /** Runs enough rounds for each node to go from standby to primary and back to standby. */
     @Test
     @Tag("long-recovery")
-    void shouldDoSoRoundAfterRound() {
+    void shouldLoseNothingOverManyRoundsOfFailoverAndRejoin() {
         killPrimaries(7);
     }
 
@@ -90,7 +90,7 @@ class RejoinIT {
      * acknowledged.
      */
     @Test
-    void shouldRewindAPrimaryThatDivergedAndTellWhatItLost() throws IOException {
+    void shouldRewindADivergedPrimaryAndReportWhatWasDiscarded() throws IOException {
         // Given
         Topology before = CLUSTER.topology();
         PostgresServer primary = CLUSTER.lab().node(before.primary());

@@ -16,7 +16,7 @@ class RestTest {
     private @TempDir Path folder;
 
     @Test
-    void shouldAddUpTheHostsOfAPart() throws IOException {
+    void shouldSumTheUsageOfAComponentsHosts() throws IOException {
         // Given
         Part part = new Part("etcd", List.of(host("etcd1", 300_000), host("etcd2", 900_000)));
 
@@ -28,7 +28,7 @@ class RestTest {
     }
 
     @Test
-    void shouldTellTheShareOfOneCoreAndTheMemory() throws IOException {
+    void shouldReportCpuAsAShareOfOneCoreAndMemory() throws IOException {
         // Given
         Part part = new Part("etcd", List.of(host("etcd1", 0), host("etcd2", 0)));
 
@@ -43,7 +43,7 @@ class RestTest {
     }
 
     @Test
-    void shouldTakeTheLargestProcessOfSeveralParts() {
+    void shouldUseTheLargestProcessOfSeveralComponents() {
         // When
         Cost all =
                 Cost.together("all", List.of(new Cost("a", 1, 100, 80), new Cost("b", 2, 50, 50)));
@@ -53,7 +53,7 @@ class RestTest {
     }
 
     @Test
-    void shouldDivideWhatWasAddedAmongTheClustersThatHaveCome() {
+    void shouldDivideTheExtraUsageAmongTheAdditionalClusters() {
         // Given
         Rest one = new Rest(1, List.of(new Cost("a", 10, 100, 80)), List.of());
         Rest five = new Rest(5, List.of(new Cost("a", 30, 120, 88)), List.of());

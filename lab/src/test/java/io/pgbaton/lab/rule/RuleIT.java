@@ -97,7 +97,7 @@ class RuleIT {
     }
 
     @Test
-    void shouldDropAVoterThatIsGoneAndTakeItInAgain() {
+    void shouldRemoveALostVoterAndAddItBack() {
         // Given
         String lost = others().iterator().next();
         Set<String> left = new TreeSet<>(others());
@@ -123,7 +123,7 @@ class RuleIT {
 
     /** Applies a cluster file without one of the nodes, then the original file again. */
     @Test
-    void shouldFollowTheFileWhileItRuns() {
+    void shouldAdaptTheRuleToClusterFileChangesAtRuntime() {
         // Given
         String removed = others().iterator().next();
         Set<String> left = new TreeSet<>(others());

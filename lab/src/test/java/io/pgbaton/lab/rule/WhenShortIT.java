@@ -53,7 +53,7 @@ class WhenShortIT {
     }
 
     @Test
-    void shouldGoOnWithoutAnyStandbyAndWaitForOneAgain() {
+    void shouldCommitWithoutAnyStandbyAndBecomeSynchronousWhenOneReturns() {
         // Given
         List<String> standbys = List.copyOf(topology().rule().voters());
 
@@ -76,7 +76,7 @@ class WhenShortIT {
      * standbys.
      */
     @Test
-    void shouldServeWithTheLastStandbyAlone() {
+    void shouldAcceptWritesAfterPromotingTheLastStandby() {
         // Given
         String first = topology().primary();
         List<String> standbys = List.copyOf(topology().rule().voters());

@@ -29,7 +29,7 @@ class RestartScriptTest {
     }
 
     @Test
-    void shouldTellThatANodeWasNeverStarted() throws Exception {
+    void shouldReportThatANodeWasNeverStarted() throws Exception {
         // When
         String told = failure("pg9");
 
@@ -42,7 +42,7 @@ class RestartScriptTest {
 
     /** The node's process ID now belongs to another process, which must not be killed. */
     @Test
-    void shouldTellThatTheNodeCouldNotBePreparedAndKillNobody() throws Exception {
+    void shouldReportThatTheNodeCouldNotBePreparedAndKillNoProcess() throws Exception {
         // Given
         Process other = new ProcessBuilder("sleep", "60").start();
         Files.writeString(folder.resolve("pids/pg1"), other.pid() + "\n");

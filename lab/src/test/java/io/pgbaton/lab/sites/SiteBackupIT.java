@@ -19,7 +19,7 @@ class SiteBackupIT {
             new SitesLab(Lab.builder().twoSites().with(LabPlan.Extra.PGBACKREST).schedulers(2));
 
     @Test
-    void shouldGoOnAtWhicheverSiteServes() {
+    void shouldContinueBackupsAtWhicheverSiteIsActive() {
         // Given
         SitesCluster cluster = SITES.cluster();
         cluster.cli(Site.A, "backup", "now");

@@ -30,7 +30,7 @@ class SiteFaultsIT {
     private static final SitesLab SITES = new SitesLab(Lab.builder().twoSites(20));
 
     @Test
-    void shouldMoveTenTimesInARow() {
+    void shouldSwitchSitesTenTimesInARow() {
         for (int move = 0; move < MOVES; move++) {
             // Given
             Site following = SITES.serving().other();
@@ -41,7 +41,7 @@ class SiteFaultsIT {
     }
 
     @Test
-    void shouldFenceASiteThatLivedOnBehindACutLink() {
+    void shouldFenceASiteThatKeptRunningDuringAPartition() {
         // Given
         Lab lab = SITES.lab();
         SITES.servingAtA();
@@ -133,7 +133,7 @@ class SiteFaultsIT {
     }
 
     @Test
-    void shouldCopyAFarNodeAnewThatNeedsWalWhichNobodyHas() {
+    void shouldRecloneARemoteNodeThatNeedsWalThatIsNoLongerAvailable() {
         // Given
         Lab lab = SITES.lab();
         Topology before = SITES.servingAtA();
@@ -204,7 +204,7 @@ class SiteFaultsIT {
     }
 
     @Test
-    void shouldServeAfterAPowerCutOnAPersonsWordWhileTheOtherSiteIsSilent() {
+    void shouldBecomeActiveOnRequestAfterAPowerCutWhileTheOtherSiteIsUnreachable() {
         // Given
         Lab lab = SITES.lab();
         SITES.servingAtA();
@@ -239,7 +239,7 @@ class SiteFaultsIT {
 
     @ParameterizedTest(name = "{0} at {1}")
     @MethodSource("interruptions")
-    void shouldGoOnOrBackWhenAMoveIsInterrupted(Interruption what, MovePoint point) {
+    void shouldCompleteOrRollBackAnInterruptedSiteSwitchover(Interruption what, MovePoint point) {
         // Given
         Lab lab = SITES.lab();
         SitesCluster cluster = SITES.cluster();

@@ -28,7 +28,7 @@ class SitesIT {
 
     @Test
     @Order(1)
-    void shouldMoveThereAndBackWithoutAFailedStatement() {
+    void shouldSwitchSitesAndBackWithoutAFailedStatement() {
         // Given
         Site home = SITES.serving();
 
@@ -39,7 +39,7 @@ class SitesIT {
 
     @Test
     @Order(2)
-    void shouldFollowThroughAFailoverAtHomeAlthoughItWasAhead() throws SQLException {
+    void shouldFollowAFailoverAtTheActiveSiteAlthoughTheStandbySiteWasAhead() throws SQLException {
         // Given
         Lab lab = SITES.lab();
         Topology before = SITES.servingAtA();
@@ -67,7 +67,7 @@ class SitesIT {
 
     @Test
     @Order(3)
-    void shouldServeAfterADisasterAndTakeTheOldSiteBack() throws IOException {
+    void shouldBecomeActiveAfterADisasterAndRejoinTheOldSite() throws IOException {
         // Given
         Lab lab = SITES.lab();
         NodeData old = new NodeData(lab.node(SITES.servingAtA().primary()));

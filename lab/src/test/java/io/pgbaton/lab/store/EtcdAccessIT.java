@@ -59,21 +59,21 @@ class EtcdAccessIT {
     }
 
     @Test
-    void shouldTellThatACertificateHasExpired() {
+    void shouldReportAnExpiredCertificate() {
         lab.certificates().issue(HOST, ADDRESS, DAY.negated());
 
         assertRefused(own(), "127.0.0.41:2379 shows a certificate that has expired");
     }
 
     @Test
-    void shouldTellThatACertificateIsForAnotherName() {
+    void shouldReportACertificateNameMismatch() {
         lab.certificates().issue(HOST, Set.of("127.0.0.42"), DAY);
 
         assertRefused(own(), "127.0.0.41:2379 shows a certificate for another name");
     }
 
     @Test
-    void shouldTellThatAnAuthorityIsUnknown() {
+    void shouldReportAnUnknownCertificateAuthority() {
         TlsFiles other =
                 new TlsFiles(lab.certificates().certificate(Certificates.COMMAND), null, null);
 
@@ -81,7 +81,7 @@ class EtcdAccessIT {
     }
 
     @Test
-    void shouldTellThatTheClientNeedsACertificate() {
+    void shouldReportThatTheClientNeedsACertificate() {
         TlsFiles nobody = new TlsFiles(lab.certificates().authority(), null, null);
 
         assertRefused(nobody, "127.0.0.41:2379 does not take this client's certificate");
@@ -89,7 +89,7 @@ class EtcdAccessIT {
 
     /** An etcd member forgets its authentication tokens when it restarts. */
     @Test
-    void shouldLogInAndAgainWhenItsLoginIsForgotten(@TempDir Path folder) throws Exception {
+    void shouldLogInAgainWhenEtcdHasLostTheToken(@TempDir Path folder) throws Exception {
         // Given
         EtcdUser user = new EtcdUser("pgbaton", password(folder, "right"));
         etcdctl("user", "add", "root:top");

@@ -26,7 +26,7 @@ class EtcdOutageIT {
     private final Key<Hold> hold = Key.hold(cluster);
 
     @Test
-    void shouldTellEveryChangeOnceThroughDeathsAndHangs() throws Exception {
+    void shouldDeliverEveryChangeOnceWhileMembersDieOrHang() throws Exception {
         // Given
         try (Writer writer = new Writer(store, hold)) {
             List<Long> seen = new CopyOnWriteArrayList<>();
@@ -83,7 +83,7 @@ class EtcdOutageIT {
     }
 
     @Test
-    void shouldFindAMemberAgainThatHadVanishedFromTheNetwork() {
+    void shouldReconnectToAMemberAfterAPartition() {
         // Given
         String victim = ETCD.leader(store);
 

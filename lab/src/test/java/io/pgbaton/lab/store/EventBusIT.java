@@ -122,7 +122,7 @@ class EventBusIT {
      * A busy-looping producer would take CPU time away from the broker and slow it down further.
      */
     @Test
-    void shouldCostLittleWhileTheBrokerIsSlow() {
+    void shouldUseLittleCpuWhileTheBrokerIsSlow() {
         // Given
         awaitContact();
         Duration before = processorTime();

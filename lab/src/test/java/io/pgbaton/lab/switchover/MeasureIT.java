@@ -78,7 +78,7 @@ class MeasureIT {
     }
 
     @Test
-    void shouldPassThroughThePool() {
+    void shouldPassWhenMeasuredThroughThePool() {
         // Given
         String from = primary().name();
 
@@ -100,7 +100,7 @@ class MeasureIT {
     }
 
     @Test
-    void shouldTellALostWriteAGapAndTheFailuresOfDirectClients() {
+    void shouldReportALostWriteAGapAndTheFailuresOfDirectClients() {
         // Given
         String from = primary().name();
         primary().asSuperuser(THIEF);
@@ -121,12 +121,12 @@ class MeasureIT {
     }
 
     @Test
-    void shouldOrderNothingWithAWrongPassword() {
+    void shouldRequestNoSwitchoverWithAWrongPassword() {
         assertOrdersNothing(pool() + " password=not-this-one", "cannot log in through app@");
     }
 
     @Test
-    void shouldOrderNothingThroughAStandby() {
+    void shouldRequestNoSwitchoverWhenConnectedToAStandby() {
         // Given
         PostgresServer standby =
                 lab.nodes().stream()
@@ -139,7 +139,7 @@ class MeasureIT {
     }
 
     @Test
-    void shouldOrderNothingWhereTheTableWouldBePublished() {
+    void shouldRequestNoSwitchoverIfTheTableWouldBePublished() {
         // Given
         primary().asSuperuser("\\connect orders\nCREATE PUBLICATION everything FOR ALL TABLES;\n");
 

@@ -53,7 +53,7 @@ class SwitchoverIT {
     }
 
     @Test
-    void shouldMoveTheRoleWithoutAFailedStatement() {
+    void shouldSwitchOverWithoutAFailedStatement() {
         // When
         DrillOutcome outcome;
         try (FailoverDrill drill = new FailoverDrill(lab, 4, 100, SwitchoverOrder::give)) {
@@ -68,7 +68,7 @@ class SwitchoverIT {
     }
 
     @Test
-    void shouldMoveTheRoleToTheNodeThatTheCommandNames() {
+    void shouldSwitchOverToTheNodeThatTheCommandNames() {
         // Given
         String from = topology().primary();
         String to = other(from);
@@ -84,7 +84,7 @@ class SwitchoverIT {
     }
 
     @Test
-    void shouldShowWhatStandsAgainstItAndTouchNothing() {
+    void shouldShowFailedPreflightChecksAndChangeNothing() {
         // Given
         Topology before = topology();
 
@@ -98,7 +98,7 @@ class SwitchoverIT {
     }
 
     @Test
-    void shouldRefuseBeforeAnybodyWaitsWhileATransactionDoesNotEnd() throws SQLException {
+    void shouldRefuseBeforePausingClientsWhileATransactionDoesNotEnd() throws SQLException {
         // Given
         Topology before = topology();
         try (Connection client = pooled();
@@ -189,7 +189,7 @@ class SwitchoverIT {
      * cannot tell whether replication logins would succeed.
      */
     @Test
-    void shouldGiveTheRoleBackWhereNobodyCanFollowTheCandidate() throws IOException {
+    void shouldRollBackIfNoNodeCanReplicateFromTheCandidate() throws IOException {
         // Given
         String from = topology().primary();
         String to = other(from);

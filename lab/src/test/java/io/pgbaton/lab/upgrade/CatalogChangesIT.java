@@ -41,7 +41,7 @@ class CatalogChangesIT {
 
     @ParameterizedTest
     @FieldSource("io.pgbaton.lab.upgrade.CatalogChanges#ALL")
-    void shouldNameIt(String change) {
+    void shouldNameEachKindOfCatalogChange(String change) {
         // When
         List<String> told =
                 after(change.matches(SHARED) ? "postgres" : "orders", change).lines().toList();
@@ -51,7 +51,7 @@ class CatalogChangesIT {
     }
 
     @Test
-    void shouldNameNothingOfWhatClientsAndUpkeepDoAllDay() {
+    void shouldIgnoreRoutineClientActivityAndMaintenance() {
         // When
         String told =
                 after(
@@ -68,7 +68,7 @@ class CatalogChangesIT {
 
     /** Otherwise the catalogs would be compared again during the switchover, while clients wait. */
     @Test
-    void shouldTakeTheCatalogsForTheSameWhileOnlyRowsChange() {
+    void shouldTreatTheCatalogsAsUnchangedWhileOnlyRowsChange() {
         // Then
         assertThat(after("orders", "insert into item values (1, 'one')")).isEqualTo("same");
     }

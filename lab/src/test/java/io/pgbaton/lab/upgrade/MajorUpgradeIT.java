@@ -172,7 +172,7 @@ class MajorUpgradeIT {
     @Test
     @Tag("long-upgrade")
     @Order(1)
-    void shouldSayWhatTheNextVersionRefuses() {
+    void shouldReportIncompatibilitiesWithTheNewVersion() {
         // Given
         grant();
         assertThat(LabAdoption.cli(LAB.lab(), "major-upgrade", "start", "--to", "18", "--dry-run"))
@@ -202,7 +202,7 @@ class MajorUpgradeIT {
 
     @Test
     @Order(2)
-    void shouldEndWithAFailoverOfTheSideThatServes() throws SQLException {
+    void shouldEndTheUpgradeWhenTheActiveSideFailsOver() throws SQLException {
         // Given
         grant();
         pgbaton("major-upgrade", "start", "--to", "18");
@@ -231,7 +231,7 @@ class MajorUpgradeIT {
     /** Also kills a host and the decider while the new side is being created. */
     @Test
     @Order(3)
-    void shouldRefuseToMoveWhileTheSidesDiffer() {
+    void shouldRefuseToSwitchOverWhileTheSidesDiffer() {
         // Given
         superuser(WRITTEN_OTHERWISE + HARD_TO_FOLLOW + HARD_TO_COMPARE + CatalogChanges.BEFORE);
         superuser(IN_TEMPLATE + "create table seed as select 1 as id;");
@@ -274,7 +274,7 @@ class MajorUpgradeIT {
 
     @Test
     @Order(4)
-    void shouldSayWhyASideDoesNotFollow() {
+    void shouldReportWhyASideDoesNotReplicate() {
         // Given
         onTheOtherSide("alter system set log_destination = syslog;\nselect pg_reload_conf();");
 
@@ -297,7 +297,7 @@ class MajorUpgradeIT {
      */
     @Test
     @Order(5)
-    void shouldNameRowsThatCameToDifferAfterTheyWereFoundEqual() {
+    void shouldReportRowsThatDivergedAfterTheyWereFoundEqual() {
         // Given
         awaitTheSameRows();
 
@@ -326,7 +326,7 @@ class MajorUpgradeIT {
      */
     @Test
     @Order(6)
-    void shouldNameWhatHasComeToStandAgainstIt() {
+    void shouldReportBlockersThatAroseDuringTheUpgrade() {
         // Given
         onBothSides(
                 """
@@ -368,7 +368,7 @@ class MajorUpgradeIT {
      */
     @Test
     @Order(7)
-    void shouldHaveNothingAgainstChangesThatBothSidesHave() {
+    void shouldAcceptChangesMadeOnBothSides() {
         // When
         onBothSides(CatalogChanges.script());
 
@@ -382,7 +382,7 @@ class MajorUpgradeIT {
     /** An operator accepts the differences with {@code --agree}, and the history records that. */
     @Test
     @Order(8)
-    void shouldMoveAlthoughWhatSomebodyAgreedToDiffers() {
+    void shouldSwitchOverDespiteDifferencesThatAnOperatorAccepted() {
         // Given
         superuser("alter sequence invoice restart;" + GROSS.replace("20", "21"));
         onTheOtherSide("insert into bill values (2, 7);");
@@ -448,7 +448,7 @@ class MajorUpgradeIT {
 
     @Test
     @Order(10)
-    void shouldLoseNothingWhereTheDeciderAndThenTheNewPrimaryDie() throws SQLException {
+    void shouldLoseNothingWhenTheDeciderAndThenTheNewPrimaryDie() throws SQLException {
         try (JudgedClients clients = JudgedClients.start(LAB.lab(), 1)) {
             // When
             changePlaces(true, State.EXCHANGED);

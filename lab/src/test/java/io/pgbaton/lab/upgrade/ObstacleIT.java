@@ -71,7 +71,7 @@ class ObstacleIT {
     }
 
     @Test
-    void shouldFindNothingInTheWayOfPlainTables() throws NodeException {
+    void shouldFindNoObstacleForPlainTables() throws NodeException {
         // Given
         asSuperuser(
                 ORDERS
@@ -95,7 +95,7 @@ class ObstacleIT {
 
     @ParameterizedTest
     @EnumSource
-    void shouldNameItAndAdviseWhatHelps(Obstacle obstacle) throws NodeException {
+    void shouldReportEachObstacleWithARemedyThatWorks(Obstacle obstacle) throws NodeException {
         // Given
         Case given = given(obstacle);
         apply(obstacle, given.put());

@@ -55,7 +55,7 @@ class UpgradeBackupIT {
     }
 
     @Test
-    void shouldHaveBackupsOfWhicheverSideServes() {
+    void shouldHaveBackupsOfWhicheverSideIsActive() {
         // Given
         LabAdoption.reapply(LAB.lab(), UpgradeBackupIT::onTwoHosts);
         String old = LAB.topology().primary();

@@ -38,7 +38,7 @@ class MissingPartsIT {
     }
 
     @Test
-    void shouldTellOfEachPartThatIsGoneAndOfItsReturn() {
+    void shouldReportEachFailedComponentAndItsRecovery() {
         // Given
         Lab lab = LAB.lab();
         List<String> hosts =
@@ -77,7 +77,7 @@ class MissingPartsIT {
     }
 
     @Test
-    void shouldSayWhatToStartWhereWritesWaitForDeadStandbys() {
+    void shouldReportWhatToStartWhenWritesWaitForDeadStandbys() {
         // Given
         Lab lab = LAB.lab();
         String primary = LAB.topology().primary();
@@ -103,7 +103,7 @@ class MissingPartsIT {
 
     /** Existing connections keep working, and PgBouncer's admin console shows no problem. */
     @Test
-    void shouldTellThatNobodyNewGetsToAServerThroughAPool() {
+    void shouldReportThatNewClientsCannotReachAServerThroughAPool() {
         // Given
         Lab lab = LAB.lab();
         PostgresServer primary = lab.node(LAB.topology().primary());

@@ -91,7 +91,7 @@ class VerdictIT {
     }
 
     @Test
-    void shouldCallAPersonWhenThePrimarysDiskIsFull() {
+    void shouldAlertAnOperatorWhenThePrimarysDiskIsFull() {
         // Given
         String primary = before.primary();
 
@@ -112,7 +112,7 @@ class VerdictIT {
     }
 
     @Test
-    void shouldCallAPersonWhenThePrimaryTakesNoWrites() {
+    void shouldAlertAnOperatorWhenThePrimaryAcceptsNoWrites() {
         // Given
         PostgresServer primary = lab.node(before.primary());
 
@@ -136,7 +136,7 @@ class VerdictIT {
 
     /** Existing sessions still get responses, but no write reaches a standby. */
     @Test
-    void shouldReplaceAPrimaryThatIsStuckOnceItIsNotHeldAnyMore() {
+    void shouldReplaceAStuckPrimaryOnceTheHoldEnds() {
         // Given
         String primary = before.primary();
         LabAdoption.cli(lab, "hold", "--reason", "VerdictIT looks at it first");
@@ -180,7 +180,7 @@ class VerdictIT {
      */
     @ParameterizedTest
     @ValueSource(strings = {"STOP", "TERM"})
-    void shouldReplaceAPrimaryThatLetsNobodyNewIn(String signal) throws SQLException {
+    void shouldReplaceAPrimaryThatAcceptsNoNewConnections(String signal) throws SQLException {
         // Given
         String old = before.primary();
         declare("mode: automatic", "mode: automatic, noLogins: 10s");
@@ -228,7 +228,7 @@ class VerdictIT {
     }
 
     @Test
-    void shouldFenceANodeThatIsPromotedBehindItsBack() {
+    void shouldFenceANodeThatIsPromotedOutsidePgbaton() {
         // Given
         String second = before.rule().voters().first();
         lab.cutBetween(DECIDER, second);
@@ -252,7 +252,7 @@ class VerdictIT {
     }
 
     @Test
-    void shouldMoveTheRoleFromAPrimaryThatTakesNoWritesWhereTheClusterFileSaysSo() {
+    void shouldReplaceAPrimaryThatAcceptsNoWritesIfConfiguredTo() {
         // Given
         String old = before.primary();
         declare("mode: automatic", "mode: automatic, onReadOnly: switchover");
@@ -290,7 +290,7 @@ class VerdictIT {
 
     /** The unreachable voter may have the only copy of an acknowledged commit. */
     @Test
-    void shouldSayWhyNobodyIsPromotedWhenAVoterWentBeforeThePrimary() {
+    void shouldReportWhyNoStandbyIsPromotedWhenAVoterFailedBeforeThePrimary() {
         // Given: a long shrinkAfter, so that a primary that returns first does not drop the voter
         declare("shrinkAfter: 10s", "shrinkAfter: 5m");
         String primary = before.primary();

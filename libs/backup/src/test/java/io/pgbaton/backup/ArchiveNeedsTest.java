@@ -41,7 +41,7 @@ class ArchiveNeedsTest {
     }
 
     @Test
-    void shouldSayHowArchivingIsSwitchedOn() {
+    void shouldExplainHowToEnableArchiving() {
         assertThatThrownBy(() -> require(ArchivingPrimary.off(false)))
                 .isInstanceOf(BackupTrouble.class)
                 .hasMessage("archive_mode is not enabled on pg1; set it, then: pgbaton restart");

@@ -25,7 +25,7 @@ class ArchiveScriptTest {
     private record Ended(int status, String said) {}
 
     @BeforeEach
-    void shouldBeThePrimaryOfEpochThree() throws IOException {
+    void setUpPrimaryOfEpochThree() throws IOException {
         Files.createDirectories(data.resolve("pg_wal/archive_status"));
         Files.createDirectories(data.resolve("pg_replslot/pgbaton_3_pg2"));
         settings("3 2", "3_77");
@@ -48,7 +48,7 @@ class ArchiveScriptTest {
         "2 2, 3_77, epoch 3 is not sealed here",
         "3 1, 3_77, timeline 2 is not sealed",
     })
-    void shouldLetWaitWhatIsNotSealed(String granted, String promised, String reason)
+    void shouldNotArchiveUntilTheEpochIsSealed(String granted, String promised, String reason)
             throws Exception {
         // Given
         settings(granted, promised);
@@ -74,7 +74,7 @@ class ArchiveScriptTest {
     }
 
     @Test
-    void shouldSendWhatTheDeadPrimaryOwed() throws Exception {
+    void shouldArchiveWalThatTheDeadPrimaryHadNotArchived() throws Exception {
         // Given
         for (String file :
                 List.of(
@@ -110,7 +110,7 @@ class ArchiveScriptTest {
         "000000010000000000000009, 82, 82",
         "00000002000000000000000A, 45, 45",
     })
-    void shouldTakeAnEarlierTimelinesSegmentForArchivedThatIsThere(
+    void shouldTreatAnEarlierTimelinesSegmentAsArchivedIfTheRepositoryHasIt(
             String file, int tool, int status) throws Exception {
         // When
         Ended ended = archive(file, "sh", "-c", "exit " + tool);

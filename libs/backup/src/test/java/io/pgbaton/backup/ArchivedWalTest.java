@@ -18,7 +18,7 @@ class ArchivedWalTest {
             new TimelineHistory(2, List.of(new TimelineHistory.Switch(1, Lsn.parse("0/500128"))));
 
     @Test
-    void shouldTellAHoleFromTheEnd() {
+    void shouldDistinguishAGapFromTheEndOfTheWal() {
         // When
         ArchivedWal archived = archived(segment(1, 3), segment(1, 4), segment(2, 5), segment(2, 7));
 
@@ -32,7 +32,7 @@ class ArchivedWalTest {
 
     /** PostgreSQL first requests each segment on the newest timeline. */
     @Test
-    void shouldTakeASegmentOfAnyTimelineOfTheLine() {
+    void shouldAcceptASegmentOfAnyTimelineInTheHistory() {
         // When
         ArchivedWal archived = archived(segment(1, 3), segment(1, 4), segment(2, 5));
 
@@ -42,7 +42,7 @@ class ArchivedWalTest {
 
     /** An old primary that restarted may have archived further segments on its timeline. */
     @Test
-    void shouldPassOverWhatWasWrittenPastTheFork() {
+    void shouldIgnoreSegmentsWrittenPastTheFork() {
         // When
         ArchivedWal archived =
                 archived(segment(1, 4), segment(2, 5), segment(1, 6), segment(1, 7), segment(3, 9));
@@ -52,7 +52,7 @@ class ArchivedWalTest {
     }
 
     @Test
-    void shouldCountOnPastTheUpperPart() {
+    void shouldDetectAGapWhenTheSegmentNumberRollsOver() {
         // Given
         String last = "000000020000000000000FFF";
         String next = "000000020000000100000000";
@@ -66,7 +66,7 @@ class ArchivedWalTest {
 
     /** PostgreSQL treats a damaged record as the end of the WAL. */
     @Test
-    void shouldTellADamagedSegmentFromTheEnd() {
+    void shouldDistinguishADamagedSegmentFromTheEndOfTheWal() {
         // When
         ArchivedWal archived = archived(segment(1, 4), segment(2, 5), segment(2, 6));
 

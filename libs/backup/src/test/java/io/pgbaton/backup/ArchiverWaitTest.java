@@ -35,12 +35,12 @@ class ArchiverWaitTest {
     }
 
     @Test
-    void shouldGiveUpWhenTheArchiverStalls() {
+    void shouldStopWaitingWhenTheArchiverStalls() {
         assertThat(archiving(segment(1, 5)).await(HISTORY, () -> false)).isFalse();
     }
 
     @Test
-    void shouldNotTakeAHistoryFileForASegment() {
+    void shouldNotMistakeAHistoryFileForASegment() {
         assertThat(archiving(HISTORY).await(segment(1, 5), () -> false)).isFalse();
     }
 

@@ -13,7 +13,7 @@ class CopyFolderTest {
     @TempDir private Path parent;
 
     @Test
-    void shouldRemoveOnlyWhatItHasMade() throws IOException {
+    void shouldRemoveOnlyWhatItCreated() throws IOException {
         // Given
         Path invoices = Files.createDirectories(parent.resolve("orders/data"));
         Path unmarked = Files.createDirectories(parent.resolve("pgbaton-drill-of-mine"));
@@ -30,7 +30,7 @@ class CopyFolderTest {
     }
 
     @Test
-    void shouldLeaveAloneWhatAnotherDrillWorksWith() throws IOException {
+    void shouldKeepADirectoryThatAnotherDrillIsUsing() throws IOException {
         try (CopyFolder first = CopyFolder.in(parent)) {
             // Given
             Path data = Files.createDirectories(first.data());
@@ -61,7 +61,7 @@ class CopyFolderTest {
     }
 
     @Test
-    void shouldLeaveAloneWhatSomebodyHasCopiedWithItsMark() throws IOException {
+    void shouldKeepADirectoryThatAUserCopiedWithItsMarkerFile() throws IOException {
         // Given
         Path copied = Files.createDirectories(parent.resolve("pgbaton-drill-kept"));
         Files.writeString(
@@ -76,7 +76,7 @@ class CopyFolderTest {
 
     /** If the lock were lost, another scheduler on this host would delete the directory. */
     @Test
-    void shouldStayLockedWhileThisProcessMakesAnother() throws IOException {
+    void shouldStayLockedWhileThisProcessCreatesAnotherDirectory() throws IOException {
         try (CopyFolder first = CopyFolder.in(parent)) {
             // Given
             Path mark = first.data().resolveSibling("pgbaton-drill");

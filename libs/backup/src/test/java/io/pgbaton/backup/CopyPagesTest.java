@@ -17,7 +17,7 @@ class CopyPagesTest {
     /** Without data checksums, which is the default in PostgreSQL 17, the check reads every row. */
     @ParameterizedTest
     @ValueSource(strings = {"--data-checksums", "--no-instructions"})
-    void shouldFindATableWithoutItsFile(String option, @TempDir Path folder) throws IOException {
+    void shouldDetectATableWhoseFileIsMissing(String option, @TempDir Path folder) throws IOException {
         // Given
         Files.writeString(folder.resolve("PG_VERSION"), "17\n");
         ServerPrograms programs = ServerPrograms.of(folder);

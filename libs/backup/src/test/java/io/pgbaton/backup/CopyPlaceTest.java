@@ -30,7 +30,7 @@ class CopyPlaceTest {
     }
 
     @Test
-    void shouldReplaceACopyAndAPartOfOne() throws IOException {
+    void shouldReplaceACompleteOrPartialCopy() throws IOException {
         // Given
         boolean part = place.free();
         place.unpacked();
@@ -42,7 +42,7 @@ class CopyPlaceTest {
     }
 
     @Test
-    void shouldRefuseWhatSomebodyHasPutIntoACopy() throws IOException {
+    void shouldRefuseACopyToWhichAUserAddedFiles() throws IOException {
         // Given
         place.unpacked();
         Path dump = Files.createFile(data.resolve("dump.sql"));
@@ -54,7 +54,7 @@ class CopyPlaceTest {
     }
 
     @Test
-    void shouldRefuseTablespacesThatAreNotTheCopys() throws IOException {
+    void shouldRefuseTablespacesThatDoNotBelongToTheCopy() throws IOException {
         // Given
         place.unpacked();
         Path foreign = Files.createDirectories(place.tablespaces().resolve("archive"));
@@ -65,7 +65,7 @@ class CopyPlaceTest {
     }
 
     @Test
-    void shouldKnowTheTablespacesOfACopyWithoutAMarkThere() throws IOException {
+    void shouldRecognizeACopysTablespacesWithoutAMarkerFileInThem() throws IOException {
         // Given
         place.unpacked();
         CopyMark.remove(place.tablespaces());
@@ -112,7 +112,7 @@ class CopyPlaceTest {
      * enclosing data directory.
      */
     @Test
-    void shouldFollowLinksOnTheWayToAFolder() throws IOException {
+    void shouldResolveSymlinksInTheDirectoryPath() throws IOException {
         // Given
         Path server = Files.createDirectories(folder.resolve("server/base"));
         Files.createFile(folder.resolve("server/PG_VERSION"));
@@ -126,7 +126,7 @@ class CopyPlaceTest {
     }
 
     @Test
-    void shouldRefuseAFolderWithinADataDirectory() throws IOException {
+    void shouldRefuseADirectoryInsideADataDirectory() throws IOException {
         // Given
         Files.createFile(folder.resolve("PG_VERSION"));
 

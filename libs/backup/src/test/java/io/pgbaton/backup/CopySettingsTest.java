@@ -15,7 +15,7 @@ class CopySettingsTest {
      * PostgreSQL refuses a max_wal_size below two segments as soon as it reads the control file.
      */
     @Test
-    void shouldFitLargeSegments(@TempDir Path folder) throws IOException {
+    void shouldFitMaxWalSizeToLargeSegments(@TempDir Path folder) throws IOException {
         // Given
         Files.writeString(folder.resolve("PG_VERSION"), "17\n");
         ServerPrograms programs = ServerPrograms.of(folder);

@@ -30,7 +30,7 @@ class DeclaredBackupTest {
             "  backup: { engine: pgbackrest, repository: /etc/pgbackrest/pgbackrest.conf }\n";
 
     @Test
-    void shouldKeepTheSectionFromServicesThatDoNotKnowIt() {
+    void shouldHideTheSectionFromServicesThatDoNotKnowIt() {
         // Given
         String yaml = WITHOUT + BACKUP;
         MemoryStore store = new MemoryStore();
@@ -51,7 +51,7 @@ class DeclaredBackupTest {
 
     /** A later pgbaton version may have stored a file with a new backup engine. */
     @Test
-    void shouldLeaveBackupsAloneThatAnEngineTakesWhichIsNotKnown() {
+    void shouldIgnoreBackupsOfAnUnknownEngine() {
         // Given
         String yaml = WITHOUT + BACKUP.replace("pgbackrest,", "moonbase,");
 
@@ -65,7 +65,7 @@ class DeclaredBackupTest {
 
     /** The old version's backups are still needed for recovery targets before the upgrade. */
     @Test
-    void shouldKnowTheBackupsOfTheVersionThatAMajorUpgradeHasLeft() {
+    void shouldFindTheOldVersionsBackupsAfterAMajorUpgrade() {
         // Given
         MemoryStore store = new MemoryStore();
         MajorUpgrade order =

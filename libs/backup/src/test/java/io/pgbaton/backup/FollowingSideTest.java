@@ -29,7 +29,7 @@ class FollowingSideTest {
     private final List<String> changes = new ArrayList<>();
 
     @Test
-    void shouldArchiveForTheEpochThatItHasPromisedItselfTo() {
+    void shouldArchiveForTheEpochOfTheNodesPromise() {
         // When
         letArchive();
 
@@ -44,7 +44,7 @@ class FollowingSideTest {
     }
 
     @Test
-    void shouldLeaveAloneWhatArchives() {
+    void shouldNotChangeANodeThatAlreadyArchives() {
         // Given
         answers.putAll(Map.of("pgbaton.archive", "0 1", "starts_with", "t"));
 
@@ -57,7 +57,7 @@ class FollowingSideTest {
 
     /** The session that holds the lock may be switching the sides of the upgrade. */
     @Test
-    void shouldWaitWhileSomebodyElseHasTheLock() {
+    void shouldWaitWhileAnotherSessionHoldsTheLock() {
         // Given
         answers.put("pg_try_advisory_lock", "f");
 

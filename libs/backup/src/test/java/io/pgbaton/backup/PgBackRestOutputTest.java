@@ -91,7 +91,7 @@ class PgBackRestOutputTest {
      * taken from a standby.
      */
     @Test
-    void shouldTellWhetherAllFilesAreThePrimarys() {
+    void shouldReportWhetherAllFilesCameFromThePrimary() {
         // Given
         String first = "{\"label\":\"F1\",%s\"reference\":null}";
         String second =
@@ -111,7 +111,7 @@ class PgBackRestOutputTest {
     }
 
     @Test
-    void shouldTakeAMissingStanzaForAnEmptyOne() {
+    void shouldTreatAMissingStanzaAsEmpty() {
         assertThat(PgBackRestOutput.backups(STANZA.formatted("", 1, "missing stanza path")))
                 .isEmpty();
     }
@@ -146,7 +146,7 @@ class PgBackRestOutputTest {
 
     /** pgBackRest exits with 0 even if the repository is unreachable. */
     @Test
-    void shouldTellWhenTheRepositoryIsOutOfReach() {
+    void shouldReportAnUnreachableRepository() {
         assertThatThrownBy(
                         () ->
                                 PgBackRestOutput.backups(

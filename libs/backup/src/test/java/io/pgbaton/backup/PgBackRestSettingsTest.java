@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PgBackRestSettingsTest {
 
     @Test
-    void shouldSetAsideAllServersButTheFirst(@TempDir Path folder) throws IOException {
+    void shouldIgnoreAllServersButTheFirst(@TempDir Path folder) throws IOException {
         // Given
         Path file = folder.resolve("pgbackrest.conf");
         Files.writeString(
@@ -78,7 +78,7 @@ class PgBackRestSettingsTest {
     }
 
     @Test
-    void shouldReadTheFolderThatTheEnvironmentNames(@TempDir Path folder) throws IOException {
+    void shouldReadTheDirectoryThatTheEnvironmentNames(@TempDir Path folder) throws IOException {
         // Given
         Path file = Files.createFile(folder.resolve("pgbackrest.conf"));
         Path more = Files.createDirectory(folder.resolve("more"));
@@ -96,7 +96,7 @@ class PgBackRestSettingsTest {
     }
 
     @Test
-    void shouldLetSettingsThroughAndNoOrders() {
+    void shouldPassOnSettingsButNotCommandOptionsFromTheEnvironment() {
         // Given
         Map<String, String> ours =
                 Map.of(

@@ -59,7 +59,7 @@ class PgBackRestTroubleTest {
                     AccessDenied          | Access Denied. | denies access to the bucket
                     RequestTimeTooSkewed  | The difference between the request time and the server&#39;s time is too large. | the clock of this host is wrong
                     """)
-    void shouldSayWhatAServerRefuses(String code, String message, String words) {
+    void shouldExplainWhatAServerRejects(String code, String message, String words) {
         // When
         String why = why(39, GET.formatted(code, message));
 
@@ -73,7 +73,7 @@ class PgBackRestTroubleTest {
     }
 
     @Test
-    void shouldLeadToTheKeyWhereTheServerSaysNoMoreThanForbidden() {
+    void shouldPointToTheAccessKeyIfTheServerReturnsOnlyForbidden() {
         assertThat(why(39, HEAD))
                 .isEqualTo(
                         "127.0.0.95 rejects the access key, which has expired, was revoked, is wrong, or has"
@@ -83,7 +83,7 @@ class PgBackRestTroubleTest {
     }
 
     @Test
-    void shouldFindAWrongClockByTheServers() {
+    void shouldDetectClockSkewFromTheServersTime() {
         // When
         String why = PgBackRestTrouble.why(new Program.Ended(39, HEAD), NOW.plusSeconds(20 * 60));
 
@@ -105,7 +105,7 @@ class PgBackRestTroubleTest {
                     82 | WAL segment 000000010000000000000009 was not archived before the 60000ms timeout | whether the repository is full
                     103 | unable to find a valid repository | whether it is reachable
                     """)
-    void shouldSayWhyAServerIsNotReached(int number, String cause, String words) {
+    void shouldExplainWhyAServerIsUnreachable(int number, String cause, String words) {
         // Given
         String output =
                 """
@@ -125,7 +125,7 @@ class PgBackRestTroubleTest {
     }
 
     @Test
-    void shouldSayThatAServerMayHaveNoRoom() {
+    void shouldReportThatAServerMayBeOutOfSpace() {
         // Given
         String output =
                 """
@@ -144,7 +144,7 @@ class PgBackRestTroubleTest {
 
     /** {@code pgbackrest info} reports errors inside its output, and still exits with 0. */
     @Test
-    void shouldReadAnErrorThatStandsInAnAnswer() {
+    void shouldReadAnErrorEmbeddedInTheOutput() {
         // Given
         String error =
                 """

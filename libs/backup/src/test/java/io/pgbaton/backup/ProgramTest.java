@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProgramTest {
 
     @Test
-    void shouldHaveTheStatusAndTheOutput() {
+    void shouldReturnTheExitStatusAndTheOutput() {
         assertThat(Program.asSelf(List.of("sh", "-c", "echo said; echo wrong >&2; exit 3")))
                 .isEqualTo(new Program.Ended(3, "said\nwrong\n"));
     }
@@ -21,7 +21,7 @@ class ProgramTest {
     /** Simulates a program that reads from an unresponsive network share. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void shouldEndAProgramThatDoesNot(boolean idle) {
+    void shouldTerminateAProgramThatHangs(boolean idle) {
         // Given
         Program.Limit limit = new Program.Limit(Duration.ZERO, idle);
 
@@ -33,7 +33,7 @@ class ProgramTest {
     }
 
     @Test
-    void shouldEndAProgramThatSaysTooMuch() {
+    void shouldTerminateAProgramWithTooMuchOutput() {
         assertThatThrownBy(() -> Program.asSelf(List.of("cat", "/dev/zero")))
                 .isInstanceOf(BackupTrouble.class)
                 .hasMessage("cat printed more than 64 MB and was terminated");

@@ -30,7 +30,7 @@ class RepositoryTest {
                     segment(2, 8));
 
     @Test
-    void shouldKeepSoManyThatCanBeRestored() {
+    void shouldRetainTheGivenNumberOfRestorableBackups() {
         // Given: one backup is damaged, one is a delta, and one ends after the timeline switch
         List<TakenBackup> backups =
                 List.of(
@@ -74,7 +74,7 @@ class RepositoryTest {
     }
 
     @Test
-    void shouldNotCountWhatBuildsOnABackupThatIsDamagedOrGoneOrPastTheFork() {
+    void shouldNotCountABackupWhoseBaseIsDamagedOrMissingOrPastTheFork() {
         // Given
         TakenBackup sound = backup("sound", 1, 2, true, true);
         List<TakenBackup> backups =
@@ -97,7 +97,7 @@ class RepositoryTest {
 
     /** An incremental backup needs only the files of its base, not the base's WAL. */
     @Test
-    void shouldNotNeedTheLogOfABase() {
+    void shouldNotRequireTheWalOfAnIncrementalBackupsBase() {
         // Given
         List<String> segments = COMPLETE.stream().filter(s -> !s.equals(segment(1, 3))).toList();
         TakenBackup later = incremental("first+1", 2, 7, "first");
@@ -111,7 +111,7 @@ class RepositoryTest {
     }
 
     @Test
-    void shouldNotCountABackupWithoutTheLogThatItNeeds() {
+    void shouldNotCountABackupWithoutTheWalThatItNeeds() {
         // Given
         List<String> segments = COMPLETE.stream().filter(s -> !s.equals(segment(2, 7))).toList();
         List<TakenBackup> backups =
@@ -126,7 +126,7 @@ class RepositoryTest {
     }
 
     @Test
-    void shouldTellBackupsOfWhichNoneCanBeRestored() {
+    void shouldDetectThatNoBackupCanBeRestored() {
         // Given
         List<String> segments = COMPLETE.stream().filter(s -> !s.equals(segment(2, 7))).toList();
 
@@ -140,7 +140,7 @@ class RepositoryTest {
     }
 
     @Test
-    void shouldFindWhatTheArchiverHasDropped() {
+    void shouldDetectWalThatTheArchiverDropped() {
         // Given: the primary reports segment 9 as archived, but the repository ends at 8
         List<TakenBackup> backups = List.of(backup("first", 1, 3, true, true));
         ArchivedWal log = ArchivedWal.of(files(COMPLETE), LINE, MEGABYTE);
@@ -155,7 +155,7 @@ class RepositoryTest {
      * number.
      */
     @Test
-    void shouldWantTheSegmentOfTheForkFromTheNewTimeline() {
+    void shouldRequireTheForksSegmentFromTheNewTimeline() {
         // Given
         List<String> segments =
                 COMPLETE.stream()
@@ -170,7 +170,7 @@ class RepositoryTest {
     }
 
     @Test
-    void shouldNotMindHolesBeforeTheNewestBackup() {
+    void shouldIgnoreWalGapsBeforeTheNewestBackup() {
         // Given
         List<String> segments = COMPLETE.stream().filter(s -> !s.equals(segment(1, 4))).toList();
         List<TakenBackup> backups =

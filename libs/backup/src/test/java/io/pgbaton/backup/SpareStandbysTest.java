@@ -41,7 +41,7 @@ class SpareStandbysTest {
     private static final long FAR = SpareStandbys.MOST_BEHIND + 1;
 
     @Test
-    void shouldBeginWithWhoeverIsLeastNeeded() {
+    void shouldListTheLeastImportantStandbyFirst() {
         // Given
         Topology topology = topology(rule(1, "pg2", "pg3"), null);
 
@@ -51,7 +51,7 @@ class SpareStandbysTest {
     }
 
     @Test
-    void shouldSpareNobodyWhomCommitsWaitFor() {
+    void shouldNotSelectAStandbyThatCommitsDependOn() {
         // Given
         Topology one = topology(rule(1, "pg2", "pg3"), null);
         Topology both = topology(rule(2, "pg2", "pg3"), null);
@@ -69,7 +69,7 @@ class SpareStandbysTest {
      * A standby that lags in replay still acknowledges commits, so another one can be backed up.
      */
     @Test
-    void shouldPassOverOneThatLags() {
+    void shouldSkipALaggingStandby() {
         // Given
         Topology topology = topology(rule(1, "pg2", "pg3"), null);
 
@@ -78,7 +78,7 @@ class SpareStandbysTest {
     }
 
     @Test
-    void shouldSpareTheOnlyStandbyWhereNoCommitWaits() {
+    void shouldSelectTheOnlyStandbyIfReplicationIsAsynchronous() {
         assertThat(spare(topology(rule(0, "pg2"), null), Map.of("pg2", 0L, "another", 0L)))
                 .containsExactly("pg2");
     }

@@ -16,7 +16,7 @@ class StanzaTurnsTest {
     private final List<String> done = new ArrayList<>();
 
     @Test
-    void shouldNotMakeAStanzaThatIsWorkedIn() {
+    void shouldNotCreateAStanzaThatIsInUse() {
         // When
         turns.work(
                 "orders",

@@ -14,7 +14,7 @@ class UsableBackupsTest {
     private static final Instant NOON = Instant.parse("2026-12-20T12:00:00Z");
 
     @Test
-    void shouldOfferTheNewestBeforeTheMomentFirst() {
+    void shouldOfferTheNewestBackupBeforeTheTargetFirst() {
         // Given
         var backups = List.of(backup("a", 0), backup("b", 1), backup("c", 2));
 
@@ -44,14 +44,14 @@ class UsableBackupsTest {
     }
 
     @Test
-    void shouldSayHowToGetOne() {
+    void shouldExplainHowToTakeABackup() {
         assertThatThrownBy(() -> UsableBackups.before(List.of(), null))
                 .isInstanceOf(BackupTrouble.class)
                 .hasMessageContaining("pgbaton backup now");
     }
 
     @Test
-    void shouldSayFromWhenOnARestoreIsPossible() {
+    void shouldReportTheEarliestPossibleRecoveryTarget() {
         assertThatThrownBy(
                         () -> UsableBackups.before(List.of(backup("a", 0)), NOON.minusSeconds(1)))
                 .isInstanceOf(BackupTrouble.class)
@@ -60,7 +60,7 @@ class UsableBackupsTest {
 
     /** An older intact backup reaches any later target by replaying WAL. */
     @Test
-    void shouldPreferAnOlderOneToDamagedPages() {
+    void shouldPreferAnOlderBackupToOneWithDamagedPages() {
         // Given
         var backups = List.of(backup("a", 0), backup("b", 1), backup("c", 2, false));
 
@@ -71,7 +71,7 @@ class UsableBackupsTest {
     }
 
     @Test
-    void shouldOfferNoneWhoseBaseIsGoneAndOneOfADamagedBaseLast() {
+    void shouldOmitBackupsWithAMissingBaseAndOfferThoseWithADamagedBaseLast() {
         // Given
         var backups =
                 List.of(

@@ -28,7 +28,7 @@ class WalGOutputTest {
      * Damaged pages cause this error. Without the added advice, a faulty disk would go unnoticed.
      */
     @Test
-    void shouldSayWhereTheCauseStands() {
+    void shouldPointToTheServerLogForTheCause() {
         assertThat(WalGOutput.readable("expect command_complete,\n  got *pgproto3.ErrorResponse"))
                 .startsWith(
                         "PostgreSQL aborted the backup; see its server log for the cause. If pages are damaged")
@@ -69,7 +69,7 @@ class WalGOutputTest {
 
     /** WAL-G prints a warning for an unknown setting, for example. */
     @Test
-    void shouldPassOverWarnings() {
+    void shouldSkipWarnings() {
         // Given
         String backup = BACKUP.formatted("000000010000000000000002", "38.929154");
 
@@ -81,7 +81,7 @@ class WalGOutputTest {
     }
 
     @Test
-    void shouldSayWhatIsNoAnswer() {
+    void shouldQuoteUnparsableOutputInTheError() {
         assertThatThrownBy(() -> WalGOutput.backups("segmentation fault"))
                 .isInstanceOf(BackupTrouble.class)
                 .hasMessageContaining("segmentation fault");
@@ -112,7 +112,7 @@ class WalGOutputTest {
     }
 
     @Test
-    void shouldPutTablespacesBesideTheCopy() {
+    void shouldPutTablespacesNextToTheCopy() {
         // Given
         String description =
                 """
@@ -137,7 +137,7 @@ class WalGOutputTest {
     }
 
     @Test
-    void shouldNeedNoPlacesWithoutTablespaces() {
+    void shouldNeedNoRestoreSpecWithoutTablespaces() {
         assertThat(WalGOutput.places("{\"LSN\":50331688}", Path.of("/copy"), Path.of("/beside")))
                 .isEmpty();
     }
@@ -149,7 +149,7 @@ class WalGOutputTest {
         "wal-g version v3.1 9a1b2c3 PostgreSQL, false",
         "wal-g version devel devel PostgreSQL, false",
     })
-    void shouldKnowVersionsThatCannotCopyFromAfar(String printed, boolean old) {
+    void shouldRecognizeVersionsThatCannotTakeRemoteBackups(String printed, boolean old) {
         assertThat(WalG.old(printed)).isEqualTo(old);
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class TokenCheckTest {
 
     @Test
-    void shouldTakeTheTokenOfProgramsAndOfBrowsers() {
+    void shouldAcceptTheTokenFromProgramsAndBrowsers() {
         assertThat(TokenCheck.shows("Bearer sesame", "sesame")).isTrue();
         assertThat(TokenCheck.shows("bearer sesame", "sesame")).isTrue();
         assertThat(TokenCheck.shows(basic("anybody:sesame"), "sesame")).isTrue();

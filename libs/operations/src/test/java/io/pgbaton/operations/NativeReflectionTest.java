@@ -37,7 +37,7 @@ class NativeReflectionTest {
             "/META-INF/native-image/io.pgbaton/pgbaton-cluster/reflect-config.json";
 
     @Test
-    void shouldListWhatIsStoredSentAndShown() throws Exception {
+    void shouldListTheClassesThatAreSerializedAsJson() throws Exception {
         // Given
         TreeSet<String> written = new TreeSet<>();
         for (JavaClass owner :

@@ -24,7 +24,7 @@ class HostEntryTest {
     }
 
     @Test
-    void shouldUseThisHostsAnswerWhereTheCoordinatorHasAnother() {
+    void shouldUseThisHostsDnsAnswerIfTheCoordinatorsDiffers() {
         assertThat(HostEntry.next(NAME, IDENTIFIED, "127.0.1.1", List.of(OLD), true))
                 .contains(new HostEntry(NAME, List.of(OLD), false));
     }

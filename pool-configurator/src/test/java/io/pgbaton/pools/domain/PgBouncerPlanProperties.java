@@ -21,7 +21,7 @@ class PgBouncerPlanProperties {
     private static final Set<String> ADDRESSES = Set.of("10.0.0.2");
 
     @Property(tries = 2000)
-    void shouldReachTheDeclarationFromAnyStateInFewLooks(
+    void shouldReachTheDeclaredStateFromAnyStateInFewChecks(
             @ForAll("pools") Pool pool, @ForAll boolean queue) {
         // Given
         PgBouncerPlan plan = plan(5, queue);
@@ -44,7 +44,7 @@ class PgBouncerPlanProperties {
     }
 
     @Property(tries = 2000)
-    void shouldNeverResumeADatabaseThatLeadsElsewhereNorOneThatIsToQueue(
+    void shouldNeverResumeADatabaseThatRoutesElsewhereOrMustQueueClients(
             @ForAll("pools") Pool pool, @ForAll boolean queue) {
         // When
         List<PgBouncerAction> actions = plan(5, queue).next(Epoch.NONE, pool.look());
@@ -58,7 +58,7 @@ class PgBouncerPlanProperties {
     }
 
     @Property(tries = 500)
-    void shouldNeverResumeWhatAPersonPaused(@ForAll("pools") Pool pool) {
+    void shouldNeverResumeADatabaseThatAnOperatorPaused(@ForAll("pools") Pool pool) {
         // Given
         PgBouncerPlan plan =
                 new PgBouncerPlan("c", plan(5, false).target(), DATABASES, false, Set.of("bills"));

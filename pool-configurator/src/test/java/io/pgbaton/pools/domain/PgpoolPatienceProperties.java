@@ -23,7 +23,7 @@ class PgpoolPatienceProperties {
      * each attempt.
      */
     @Property(tries = 6)
-    void shouldTryANodeEverMoreRarelyThatDoesNotStay(
+    void shouldBackOffReattachingANodeThatKeepsBeingDetached(
             @ForAll @IntRange(min = 2, max = 600) int stays, @ForAll boolean byOther) {
         // Given
         Comebacks comebacks = Comebacks.NONE;
@@ -48,7 +48,7 @@ class PgpoolPatienceProperties {
     }
 
     @Property(tries = 200)
-    void shouldGiveANodeBackAtOnceThatHadStayed(@ForAll @IntRange(min = 2, max = 48) int hours) {
+    void shouldImmediatelyReattachANodeThatHadStayedAttached(@ForAll @IntRange(min = 2, max = 48) int hours) {
         // Given
         Instant end = START.plus(Duration.ofHours(hours));
         Comebacks comebacks =
@@ -66,7 +66,7 @@ class PgpoolPatienceProperties {
     }
 
     @Property(tries = 20)
-    void shouldRepeatAnOrderEverMoreRarelyThatHasNoEffect(
+    void shouldBackOffRepeatingACommandThatHasNoEffect(
             @ForAll @IntRange(min = 20, max = 2000) int look) {
         // Given
         Target target = new Target(new Epoch(4), "pg2", "10.0.0.2", 5432);
@@ -85,7 +85,7 @@ class PgpoolPatienceProperties {
     }
 
     @Property(tries = 20)
-    void shouldGoOnAtOnceWithTheNextStep(@ForAll @IntRange(max = 3) int node) {
+    void shouldProceedImmediatelyWithTheNextStep(@ForAll @IntRange(max = 3) int node) {
         // Given
         Target target = new Target(new Epoch(4), "pg2", "10.0.0.2", 5432);
         PgpoolOrder attach = PgpoolOrder.next(null, target, new PgpoolAction.Attach(node), START);

@@ -17,14 +17,14 @@ class PgpoolPlanTest {
 
     @ParameterizedTest
     @CsvSource({"false, 7, true", "false, 6, false", "false, 8, false", "true, 0, false"})
-    void I8_shouldTakeNobodyForThePrimaryButWhoWritesOnItsTimeline(
+    void I8_shouldAcceptAsPrimaryOnlyANodeThatWritesOnThePrimarysTimeline(
             boolean recovering, int timeline, boolean there) {
         assertThat(PLAN.fulfilledBy(new ReachedNode(recovering, timeline, Set.of(), true)))
                 .isEqualTo(there);
     }
 
     @Test
-    void shouldLeadToTheNodeByItsNumber() {
+    void shouldRouteToTheNodeByItsNumber() {
         // When
         PgpoolAction action = PLAN.lead(backends(true, true, true));
 
@@ -34,7 +34,7 @@ class PgpoolPlanTest {
 
     /** pgpool ignores a command that makes a detached backend the primary. */
     @Test
-    void shouldAttachANodeBeforeLeadingToIt() {
+    void shouldAttachANodeBeforeRoutingToIt() {
         // When
         PgpoolAction action = PLAN.lead(backends(true, false, true));
 
@@ -43,7 +43,7 @@ class PgpoolPlanTest {
     }
 
     @Test
-    void shouldSayWhichBackendIsMissing() {
+    void shouldReportWhichBackendIsMissing() {
         // When
         PgpoolAction action = PLAN.lead(List.of(new PgpoolBackend(0, "pg1", true)));
 
@@ -52,7 +52,7 @@ class PgpoolPlanTest {
     }
 
     @Test
-    void shouldGiveBackTheStandbysThatMayReturnAndNoOther() {
+    void shouldReattachOnlyTheEligibleStandbys() {
         // When
         List<PgpoolBackend> returning =
                 PLAN.complete(backends(false, true, false), Set.of("pg3", "pg9"));

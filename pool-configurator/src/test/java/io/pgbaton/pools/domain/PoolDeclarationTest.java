@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class PoolDeclarationTest {
 
     @Test
-    void shouldLetTheSealedTopologySpeakLouderThanAJournalThatIsStillOpen() {
+    void shouldPreferTheSealedTopologyToAJournalThatIsStillOpen() {
         // When
         PoolDeclaration declaration =
                 Declarations.of(2, "pg2").journal(2, RecoveryPhase.SEALING).build();
@@ -27,7 +27,7 @@ class PoolDeclarationTest {
 
     /** Clients keep working while a switchover is still in its preparation phase. */
     @Test
-    void shouldNotHaveClientsWaitForASwitchoverThatPrepares() {
+    void shouldNotPauseClientsWhileASwitchoverIsPreparing() {
         // When
         PoolDeclaration preparing =
                 Declarations.of(2, "pg2").journal(3, RecoveryPhase.PREPARING).build();
@@ -40,7 +40,7 @@ class PoolDeclarationTest {
     }
 
     @Test
-    void shouldKnowNothingWithoutATopology() {
+    void shouldDeclareNothingWithoutATopology() {
         // When
         PoolDeclaration declaration = PoolDeclaration.of(Declarations.SPEC, null, null, null, 0);
         // Then

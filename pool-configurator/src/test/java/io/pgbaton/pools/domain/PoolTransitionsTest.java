@@ -115,7 +115,7 @@ class PoolTransitionsTest {
     }
 
     @Test
-    void shouldCountWhatASuspicionHasUsedUpBeforeTheStart() {
+    void shouldCountTheTimeThatASuspicionLastedBeforeStartup() {
         // Given
         PoolDeclaration old =
                 declaration(1, new PauseReason.Suspected(7, new Epoch(1), START.minusSeconds(10)));
@@ -127,7 +127,7 @@ class PoolTransitionsTest {
     }
 
     @Test
-    void shouldTurnAgainWhenAPauseInterruptedATurn() {
+    void shouldRerouteAgainWhenAPauseInterruptedRerouting() {
         // Given
         Instant now = START;
         PoolState turning = new Turning(new Epoch(2), now);

@@ -35,7 +35,7 @@ class PausesByHandTest {
     }
 
     @Test
-    void shouldLeaveADatabasePausedThatAPersonPausedAlsoWhenTheRoleMoves() throws Exception {
+    void shouldKeepAManualPauseEvenWhenThePrimaryChanges() throws Exception {
         // Given
         fixture.pgbouncer.pauseByHand("bills");
         look(AT_1, false, 20);
@@ -51,7 +51,7 @@ class PausesByHandTest {
     }
 
     @Test
-    void shouldPauseAgainWithoutMercyOnceAPersonHasResumedIt() throws Exception {
+    void shouldManageADatabaseNormallyOnceAnOperatorHasResumedIt() throws Exception {
         // Given
         fixture.pgbouncer.pauseByHand("bills");
         look(AT_1, false, 20);
@@ -83,7 +83,7 @@ class PausesByHandTest {
     }
 
     @Test
-    void shouldKnowAfterARestartWhatAPersonPaused() throws Exception {
+    void shouldRememberManualPausesAfterARestart() throws Exception {
         // Given
         fixture.pgbouncer.pauseByHand("bills");
         fixture.maintenance.replace(Set.of("bills"));

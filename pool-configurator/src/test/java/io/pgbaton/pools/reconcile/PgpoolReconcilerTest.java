@@ -27,7 +27,7 @@ class PgpoolReconcilerTest {
     private final MemoryPgpool pgpool = new MemoryPgpool();
 
     @Test
-    void shouldLeaveOneAsItIsThatReachesThePrimary() {
+    void shouldNotChangeAPgpoolThatReachesThePrimary() {
         // When
         serving(fixture.pgpool(pgpool, epoch -> true));
 
@@ -36,7 +36,7 @@ class PgpoolReconcilerTest {
     }
 
     @Test
-    void shouldLeadToTheNewPrimaryAndGiveTheStandbyBack() {
+    void shouldRouteToTheNewPrimaryAndReattachTheStandby() {
         // Given
         serving(fixture.pgpool(pgpool, epoch -> true));
 
@@ -72,7 +72,7 @@ class PgpoolReconcilerTest {
     }
 
     @Test
-    void shouldGiveNoOrderWhileARecoveryIsOpen() {
+    void shouldSendNoCommandWhileARecoveryIsOpen() {
         // Given
         serving(fixture.pgpool(pgpool, epoch -> true));
 
@@ -87,7 +87,7 @@ class PgpoolReconcilerTest {
 
     /** A duplicate command would close the sessions of clients that have just reconnected. */
     @Test
-    void shouldGiveNoOrderWhereAnotherConfiguratorDoes() {
+    void shouldSendNoCommandIfAnotherConfiguratorDoes() {
         // Given
         serving(fixture.pgpool(pgpool, epoch -> false));
 
@@ -121,7 +121,7 @@ class PgpoolReconcilerTest {
     }
 
     @Test
-    void shouldLeadAMemberOfAWatchdogWhoseLeaderIsNotTold() {
+    void shouldRerouteAWatchdogMemberWhoseLeaderReceivesNoCommand() {
         // Given
         pgpool.follows(true);
         serving(fixture.pgpool(pgpool, epoch -> true));
@@ -136,7 +136,7 @@ class PgpoolReconcilerTest {
     }
 
     @Test
-    void shouldGiveStandbysBackOnceItsMemberLeadsTheWatchdog() {
+    void shouldReattachStandbysOnceItsMemberIsTheWatchdogLeader() {
         // Given
         pgpool.follows(true);
         pgpool.found(Set.of(1), 1);
@@ -151,7 +151,7 @@ class PgpoolReconcilerTest {
     }
 
     @Test
-    void shouldServeClientsWhereOnlyPcpRefusesAndTellOnce() {
+    void shouldServeClientsAndReportOnceIfOnlyPcpRefuses() {
         // Given
         pgpool.deaf(true);
 
@@ -171,7 +171,7 @@ class PgpoolReconcilerTest {
     }
 
     @Test
-    void shouldServeClientsWhereOnlyItsOwnSessionsAreRefused() {
+    void shouldServeClientsIfOnlyItsOwnSessionsAreRefused() {
         // Given
         serving(fixture.pgpool(pgpool, epoch -> true));
         pgpool.closed(true);
@@ -191,7 +191,7 @@ class PgpoolReconcilerTest {
     }
 
     @Test
-    void shouldKeepOutWhatAPersonTookOutAcrossMovesUntilAPersonAttachesIt() {
+    void shouldKeepAManualDetachAcrossPrimaryChangesUntilAnOperatorReattaches() {
         // Given
         serving(fixture.pgpool(pgpool, epoch -> true));
         pgpool.detach(3);

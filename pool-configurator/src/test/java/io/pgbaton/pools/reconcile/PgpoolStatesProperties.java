@@ -39,7 +39,7 @@ class PgpoolStatesProperties {
      * @param knew whether the configurator had previously routed pgpool to pg1
      */
     @Property(tries = 100)
-    void shouldLeadItToThePrimaryWithFewOrders(
+    void shouldRoutePgpoolToThePrimaryWithFewCommands(
             @ForAll("nodes") Set<Integer> used,
             @ForAll("nodes") Set<Integer> dead,
             @ForAll @IntRange(max = 3) int leading,
@@ -75,7 +75,7 @@ class PgpoolStatesProperties {
     }
 
     @Example
-    void shouldNotTellItWhatItDoesAlready() {
+    void shouldSendNoRedundantCommand() {
         // Given
         MemoryPgpool pgpool = new MemoryPgpool();
         PgpoolReconciler reconciler = reconciler(pgpool);
@@ -94,7 +94,7 @@ class PgpoolStatesProperties {
 
     /** The number of commands stays limited even if pgpool never accepts one of the nodes. */
     @Property(tries = 3)
-    void shouldNotRepeatOrdersWithoutEnd(@ForAll @IntRange(min = 1, max = 3) int rejected) {
+    void shouldNotRepeatCommandsEndlessly(@ForAll @IntRange(min = 1, max = 3) int rejected) {
         // Given
         MemoryPgpool pgpool = new MemoryPgpool();
         PgpoolReconciler reconciler = reconciler(pgpool);

@@ -26,7 +26,7 @@ class PoolBehindTest {
      * not block clients.
      */
     @Test
-    void shouldLeaveThePoolAsItIsUntilTheOneBehindWasLedOnce() {
+    void shouldNotChangeThePoolUntilThePoolBehindWasRoutedOnce() {
         // Given
         fixture.before(behind);
 
@@ -40,7 +40,7 @@ class PoolBehindTest {
     }
 
     @Test
-    void shouldHoldClientsBackFromTheJournalUntilThePoolBehindReachesTheNewPrimary() {
+    void shouldQueueClientsFromJournalStartUntilThePoolBehindReachesTheNewPrimary() {
         // Given
         fixture.before(behind);
         behind.ledTo(1);

@@ -17,7 +17,7 @@ class PoolFleetTest {
     private final PoolFleet fleet = new PoolFleet(pool -> true, this::worker);
 
     @Test
-    void shouldKeepAWorkerWhileItsPoolIsDeclaredAlikeAndEndItWithThePool() {
+    void shouldKeepAWorkerWhileItsPoolIsUnchangedAndStopItOnRemoval() {
         // Given
         fleet.accept(Declarations.of(1, "pg1").view(Declarations.SPEC));
         fleet.accept(Declarations.of(2, "pg2").view(Declarations.SPEC));
@@ -30,7 +30,7 @@ class PoolFleetTest {
     }
 
     @Test
-    void shouldMakeAWorkerAnewWhenItsPoolIsDeclaredOtherwise() {
+    void shouldRecreateAWorkerWhenItsPoolDefinitionChanges() {
         // Given
         ClusterSpec.Pool pool = Declarations.SPEC.pools().getFirst();
         fleet.accept(Declarations.of(1, "pg1").view(Declarations.SPEC));

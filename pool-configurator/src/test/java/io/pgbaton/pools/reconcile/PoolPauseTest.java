@@ -42,7 +42,7 @@ class PoolPauseTest {
     }
 
     @Test
-    void shouldResumeAfterTheBoundThoughTheSuspicionStandsAndNotPauseAgain() {
+    void shouldResumeAfterTheBoundThoughTheSuspicionPersistsAndNotPauseAgain() {
         // Given
         fixture.serving();
         // When
@@ -55,7 +55,7 @@ class PoolPauseTest {
     }
 
     @Test
-    void shouldStayPausedWhileAJournalIsOpenAndTurnWhenTheEpochIsSealed() {
+    void shouldStayPausedWhileAJournalIsOpenAndRerouteWhenTheEpochIsSealed() {
         // Given
         fixture.serving();
         fixture.declare(Declarations.of(1, "pg1").suspicion(1, "pg1", 7, Instant.now()).build());
@@ -77,7 +77,7 @@ class PoolPauseTest {
     }
 
     @Test
-    void shouldPauseAgainWhatARestartLetGo() {
+    void shouldPauseAgainAfterPgBouncerRestarts() {
         // Given
         fixture.serving();
         fixture.declare(Declarations.of(1, "pg1").journal(2, RecoveryPhase.REVOKING).build());
@@ -91,7 +91,7 @@ class PoolPauseTest {
 
     /** The other configurator has learned of the switchover before this one. */
     @Test
-    void shouldNotLetClientsGoThatAnotherConfiguratorHolds() {
+    void shouldNotResumeClientsThatAnotherConfiguratorPaused() {
         // Given
         PoolWorker worker = fixture.serving();
         pgbouncer.pauseByHand("orders");
@@ -107,7 +107,7 @@ class PoolPauseTest {
     }
 
     @Test
-    void shouldTellASwitchoverThatItIsPausedOnlyWhenNoTransactionRuns() {
+    void shouldConfirmThePauseToASwitchoverOnlyWhenNoTransactionRuns() {
         // Given
         fixture.serving();
         pgbouncer.inTransaction(true);
@@ -122,7 +122,7 @@ class PoolPauseTest {
     }
 
     @Test
-    void shouldNotTellAnybodyOfAPauseThatNobodyWaitsFor() {
+    void shouldNotConfirmAPauseThatNoDeciderWaitsFor() {
         // Given
         fixture.serving();
         // When
@@ -133,7 +133,7 @@ class PoolPauseTest {
     }
 
     @Test
-    void shouldLetClientsGoOnWhenASwitchoverIsRolledBack() {
+    void shouldResumeClientsWhenASwitchoverIsRolledBack() {
         // Given
         fixture.serving();
         pgbouncer.inTransaction(true);
@@ -147,7 +147,7 @@ class PoolPauseTest {
     }
 
     @Test
-    void shouldLetClientsGoWhenItEndsDuringASuspicion() {
+    void shouldResumeClientsWhenTheWorkerStopsDuringASuspicion() {
         // Given
         PoolWorker worker = fixture.serving();
         fixture.declare(Declarations.of(1, "pg1").suspicion(1, "pg1", 7, Instant.now()).build());

@@ -56,7 +56,7 @@ class PoolTroubleTest {
     }
 
     @Test
-    void shouldTellOnceThatTheConsoleIsAwayAndGoOnWhenItIsBack() {
+    void shouldReportAnUnreachableConsoleOnceAndContinueWhenItIsBack() {
         // Given
         fixture.serving();
         pgbouncer.down(true);
@@ -70,7 +70,7 @@ class PoolTroubleTest {
     }
 
     @Test
-    void shouldKeepClientsQueueingAndTryOnWhileTheFragmentCannotBeWritten() {
+    void shouldKeepClientsQueuedAndRetryWhileTheFragmentCannotBeWritten() {
         // Given
         fixture.serving();
         fixture.declare(Declarations.of(1, "pg1").journal(2, RecoveryPhase.REVOKING).build());
@@ -91,7 +91,7 @@ class PoolTroubleTest {
     }
 
     @Test
-    void shouldSayThatPgBouncerDoesNotTakeTheFragment() {
+    void shouldReportThatPgBouncerDoesNotApplyTheFragment() {
         // Given
         fixture.serving();
         pgbouncer.deaf(true);
@@ -106,7 +106,7 @@ class PoolTroubleTest {
     }
 
     @Test
-    void shouldTurnWhileTheStoreIsAwayAndRecordItLater() {
+    void shouldRerouteWhileEtcdIsDownAndRecordItLater() {
         // Given
         fixture.serving();
         fixture.storeAway(true);

@@ -23,7 +23,7 @@ class PoolWorkerTest {
     private final MemoryPgBouncer pgbouncer = fixture.pgbouncer;
 
     @Test
-    void shouldApplyTheFirstTopologyAndTell() {
+    void shouldApplyTheFirstTopologyAndReportIt() {
         // When
         fixture.serving();
         // Then
@@ -50,7 +50,7 @@ class PoolWorkerTest {
     }
 
     @Test
-    void I7_shouldRefuseALowerEpochThanTheStoreHasRecorded() {
+    void I7_shouldRefuseALowerEpochThanEtcdHasRecorded() {
         // Given
         fixture.record(5);
         PoolWorker worker = fixture.worker();
@@ -75,7 +75,7 @@ class PoolWorkerTest {
     }
 
     @Test
-    void I8_shouldEndWhatIsStillConnectedToTheOldPrimary() {
+    void I8_shouldCloseRemainingConnectionsToTheOldPrimary() {
         // Given
         fixture.serving();
         ServerConnection stray = new ServerConnection("orders", "10.0.0.1", 5432, true, "0x1");
@@ -89,7 +89,7 @@ class PoolWorkerTest {
     }
 
     @Test
-    void shouldTellItsStatus() {
+    void shouldReportItsStatus() {
         // When
         PoolStatus status = fixture.serving().status();
         // Then

@@ -65,7 +65,7 @@ class TwoConfiguratorsTest {
     }
 
     @Test
-    void shouldTakeASwitchoverOverFromAnIdleOne() throws Exception {
+    void shouldTakeOverASwitchoverFromAnIdleConfigurator() throws Exception {
         // Given
         try (PoolFixture fixture = new PoolFixture()) {
             PoolWorker first = fixture.serving();

@@ -41,7 +41,7 @@ class PgBouncerObserverTest {
     }
 
     @Test
-    void shouldNameEntriesThatLeadToANodeAndAreNotLed() {
+    void shouldReportUnmanagedEntriesThatPointToANode() {
         // Given
         PgBouncerObserver observer = observer("10.0.0.21");
 
@@ -61,7 +61,7 @@ class PgBouncerObserverTest {
      * An entry that uses a Unix socket on a node's own host is not updated after a failover either.
      */
     @Test
-    void shouldNameEntriesThatLeadToTheNodeOnPgBouncersOwnHost() {
+    void shouldReportEntriesThatPointToTheNodeOnPgBouncersOwnHost() {
         // When
         PoolObserved seen = observer("10.0.0.1").look("c", "a");
 
@@ -79,7 +79,7 @@ class PgBouncerObserverTest {
     @CsvSource(
             delimiter = '|',
             value = {"0 | * | false", "2 | * | true", "2 | 10.0.0.21,10.0.0.32 | false"})
-    void shouldTellOfOtherProcessesAtTheSameAddress(int peer, String addresses, boolean told) {
+    void shouldReportOtherProcessesAtTheSameAddress(int peer, String addresses, boolean told) {
         // When
         PoolObserved seen = observer("10.0.0.21", new Console(peer, addresses)).look("c", "a");
 
@@ -93,7 +93,7 @@ class PgBouncerObserverTest {
      */
     @ParameterizedTest
     @CsvSource({"1, 0, 7, true", "1, 1, 7, false", "1, 0, 1, false", "0, 0, 0, false"})
-    void shouldTellOfClientsWhoWaitWhileThereIsNoServer(
+    void shouldReportWaitingClientsWhileThereIsNoServerConnection(
             int waiting, int servers, int seconds, boolean told) {
         // Given
         Console console = new Console(0, "*");
@@ -117,7 +117,7 @@ class PgBouncerObserverTest {
      */
     @ParameterizedTest
     @CsvSource({"20, true", "21, false", "0, false"})
-    void shouldTakeItsOwnLimitForNoTrouble(int most, boolean full) {
+    void shouldNotTreatPgBouncersConnectionLimitAsAFailure(int most, boolean full) {
         // Given
         Console console = new Console(0, "*");
         console.most = most;

@@ -58,7 +58,7 @@ class HeartbeatWriterTest {
     }
 
     @Test
-    void shouldWriteAndAskForRoomOverOneConnection() {
+    void shouldWriteAndTestForFreeSpaceOverOneConnection() {
         // When
         HeartbeatResult first = write();
         HeartbeatResult second = write();
@@ -72,7 +72,7 @@ class HeartbeatWriterTest {
     }
 
     @Test
-    void shouldCallADiskFullThatHasNoRoomThoughTheRowWasWritten() {
+    void shouldReportDiskFullWithoutFreeSpaceEvenIfTheRowWasWritten() {
         // Given
         failing.put(ROOM, sql("53100"));
 
@@ -86,7 +86,7 @@ class HeartbeatWriterTest {
 
     /** The disk space test can also fail for other reasons, such as a limit on temporary files. */
     @Test
-    void shouldNotMindAnythingElseAboutTheRoom() {
+    void shouldIgnoreOtherErrorsOfTheFreeSpaceTest() {
         // Given
         failing.put(ROOM, sql("53400"));
 
@@ -95,7 +95,7 @@ class HeartbeatWriterTest {
     }
 
     @Test
-    void shouldCallReadOnlyWhatTakesNoWrites() {
+    void shouldReportReadOnlyIfTheNodeRejectsWrites() {
         // Given
         failing.put(UPSERT, sql("25006"));
 
@@ -105,7 +105,7 @@ class HeartbeatWriterTest {
     }
 
     @Test
-    void shouldDialAnewAfterACommitThatHung() {
+    void shouldReconnectAfterACommitThatHung() {
         // Given
         failing.put(UPSERT, new NodeException(Kind.SILENT, null, "no answer"));
         HeartbeatResult hung = write();
@@ -122,7 +122,7 @@ class HeartbeatWriterTest {
     }
 
     @Test
-    void shouldTellThatNothingWasSentWithoutAConnection() {
+    void shouldReportThatNothingWasSentWithoutAConnection() {
         // Given
         connecting = new NodeException(Kind.SILENT, null, "no answer");
 
@@ -132,7 +132,7 @@ class HeartbeatWriterTest {
 
     /** Another session's lock on the table does not mean that the primary cannot commit. */
     @Test
-    void shouldCallALockAFailure() {
+    void shouldClassifyALockAsAFailure() {
         // Given
         failing.put(UPSERT, sql("55P03"));
 
@@ -141,7 +141,7 @@ class HeartbeatWriterTest {
     }
 
     @Test
-    void shouldCallTheLockOfItsOwnHangingPredecessorAHang() {
+    void shouldClassifyALockHeldByItsOwnHungSessionAsAHang() {
         // Given
         failing.put(UPSERT, sql("55P03"));
         leftover = true;

@@ -57,7 +57,7 @@ class NodeObserverTest {
     }
 
     @Test
-    void shouldDialAnewWithinTheProbeWhenTheConnectionBreaksInTheQuery() {
+    void shouldReconnectWithinTheProbeWhenTheConnectionBreaksDuringTheQuery() {
         // Given
         connects.addAll(List.of("well", Kind.REFUSED));
         queries.addAll(List.of(primary(false), Kind.BROKEN));
@@ -69,7 +69,7 @@ class NodeObserverTest {
     }
 
     @Test
-    void shouldNotCallItRefusedWhenEveryConnectionBreaks() {
+    void shouldNotReportRefusedWhenEveryConnectionBreaks() {
         // Given
         connects.addAll(List.of("well", Kind.BROKEN, "well"));
         queries.addAll(List.of(Kind.BROKEN, Kind.BROKEN));
@@ -80,7 +80,7 @@ class NodeObserverTest {
     }
 
     @Test
-    void shouldNotDialAgainWhenTheServerIsSilent() {
+    void shouldNotReconnectWhenTheServerIsSilent() {
         // Given
         connects.addAll(List.of("well"));
         queries.addAll(List.of(Kind.SILENT));
@@ -91,7 +91,7 @@ class NodeObserverTest {
     }
 
     @Test
-    void shouldAskForMoreOnceTheNodeSaysThatItMayBeRead() {
+    void shouldQueryMoreOnceTheNodeReportsThatItIsReadable() {
         // Given
         connects.add("well");
         queries.addAll(List.of(primary(true), primary(true), primary(true)));
@@ -120,7 +120,7 @@ class NodeObserverTest {
     }
 
     @Test
-    void shouldAskForLessWhenWhatCouldBeReadIsGone() {
+    void shouldQueryLessWhenAnObjectIsNoLongerReadable() {
         // Given
         connects.add("well");
         queries.addAll(List.of(primary(true), primary(true), Kind.SQL, primary(false)));

@@ -40,7 +40,7 @@ class ClockAgentTest {
     }
 
     @Test
-    void shouldSetTheWallClockOfARunningJvmAndSetItRightAgain() throws IOException {
+    void shouldShiftAndRestoreTheWallClockOfARunningJvm() throws IOException {
         // Given
         assertThat(told()).isCloseTo(Instant.now(), within(10, ChronoUnit.MINUTES));
 

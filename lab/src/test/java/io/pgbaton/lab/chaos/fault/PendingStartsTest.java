@@ -15,7 +15,7 @@ class PendingStartsTest {
 
     /** The coordinator becomes ready only after a round that does not need it has begun. */
     @Test
-    void shouldWaitForThePartThatIsHitAndForNoOther() {
+    void shouldWaitOnlyForTheComponentThatAFaultTargets() {
         // Given
         CountDownLatch begun = new CountDownLatch(1);
         AtomicBoolean ready = new AtomicBoolean();
@@ -36,7 +36,7 @@ class PendingStartsTest {
     }
 
     @Test
-    void shouldTellWhatDoesNotGetReady() {
+    void shouldReportAComponentThatDoesNotBecomeReady() {
         // Given
         pendingStarts.begin(
                 FaultTarget.KAFKA,

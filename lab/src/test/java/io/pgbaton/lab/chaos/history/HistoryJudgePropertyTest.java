@@ -24,7 +24,7 @@ class HistoryJudgePropertyTest {
     private static final int LENGTH = 150;
 
     @Property(tries = 200)
-    void shouldPassEveryLawfulHistory(@ForAll long seed) {
+    void shouldAcceptEveryValidHistory(@ForAll long seed) {
         // Given
         LawfulHistory history = new LawfulHistory(seed, LENGTH);
 

@@ -18,7 +18,7 @@ class HistoryJudgeTest {
     private static final AnsweringServer NEW = new AnsweringServer("127.0.0.12", 2, 17);
 
     @Test
-    void shouldPassWhatIsThere() {
+    void shouldAcceptWritesThatArePresent() {
         // When
         HistoryJudgement judgement =
                 judge(
@@ -53,7 +53,7 @@ class HistoryJudgeTest {
     }
 
     @Test
-    void shouldNotMissWhatNobodyAcknowledged() {
+    void shouldNotReportAnUnacknowledgedWriteAsLost() {
         // When
         HistoryJudgement judgement = judge(Map.of(), append(1, 0, 10, Ending.INFO, 1));
 
@@ -63,7 +63,7 @@ class HistoryJudgeTest {
     }
 
     @Test
-    void shouldFindAnAbortedWriteThatIsThere() {
+    void shouldDetectAnAbortedWriteThatIsPresent() {
         // When
         HistoryJudgement judgement =
                 judge(Map.of(1, List.of(1L)), append(1, 0, 10, Ending.FAIL, 1));
@@ -83,7 +83,7 @@ class HistoryJudgeTest {
     }
 
     @Test
-    void shouldFindElementsThatStandTwiceOrComeFromNowhere() {
+    void shouldDetectElementsThatAreDuplicatedOrWereNeverWritten() {
         // When
         HistoryJudgement judgement = judge(Map.of(1, List.of(1L, 1L, 7L)), ok(1, 0, 10, 1));
 
@@ -149,7 +149,7 @@ class HistoryJudgeTest {
     }
 
     @Test
-    void shouldFindAReadThatDidNotLast() {
+    void shouldDetectAReadOfAValueThatLaterVanished() {
         // When
         HistoryJudgement judgement =
                 judge(
@@ -167,7 +167,7 @@ class HistoryJudgeTest {
      * it waited for a standby. This occurs about once in a thousand faults.
      */
     @Test
-    void shouldLetAnOldPrimaryShowWhatNobodyAcknowledged() {
+    void shouldAllowAnOldPrimaryToExposeAnUnacknowledgedWrite() {
         // Given
         Append lost = append(1, 0, 10, Ending.INFO, 1);
         Append onNew = new Append(2, 2, Route.POOL, 5, 8, Ending.OK, NEW, List.of(1));
@@ -201,7 +201,7 @@ class HistoryJudgeTest {
     }
 
     @Test
-    void shouldFindAnOrderThatRealTimeForbids() {
+    void shouldDetectAViolationOfRealTimeOrder() {
         // When
         HistoryJudgement judgement =
                 judge(Map.of(1, List.of(2L, 1L)), ok(1, 0, 10, 1), ok(2, 20, 30, 1));

@@ -24,7 +24,7 @@ class HistoryTest {
     @TempDir private Path folder;
 
     @Test
-    void shouldKeepWhatWasAskedAndHowItEnded() {
+    void shouldRecordEachOperationAndItsOutcome() {
         try (History history = new History(folder.resolve("history.gz"))) {
             // Given
             long acknowledged = history.append(1, Route.POOL, List.of(4, 5));

@@ -51,7 +51,7 @@ class ConnectionStringTest {
                 "host=db password='' | fromEnvironment",
                 "db | fromEnvironment",
             })
-    void shouldKeepAPasswordAsItWasMeant(String text, String password) {
+    void shouldParseAPasswordWithoutCorruptingIt(String text, String password) {
         assertThat(
                         ConnectionString.parse(text, Map.of("PGPASSWORD", "fromEnvironment"))
                                 .value("password"))
@@ -81,7 +81,7 @@ class ConnectionStringTest {
                 "host=db usr=secret | keyword usr",
                 "host=db gssencmode=require | GSSAPI encryption is not supported",
             })
-    void shouldSayWhatIsWrongAndNeverThePassword(String text, String said) {
+    void shouldReportErrorsWithoutRevealingThePassword(String text, String said) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ConnectionString.parse(text, Map.of()))
                 .withMessageContaining(said)

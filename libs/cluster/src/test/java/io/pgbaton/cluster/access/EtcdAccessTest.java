@@ -49,7 +49,7 @@ class EtcdAccessTest {
     }
 
     @Test
-    void shouldTakeWhatIsGiven() {
+    void shouldUseTheGivenSettings() {
         Settings settings =
                 new Settings(Map.of("authority", "/ca", "user", "pgbaton", "password-file", "/p"));
 
@@ -61,12 +61,12 @@ class EtcdAccessTest {
     }
 
     @Test
-    void shouldNeedNothing() {
+    void shouldRequireNoSettings() {
         assertThat(EtcdAccess.of(new Settings(Map.of()))).isEqualTo(EtcdAccess.OPEN);
     }
 
     @Test
-    void shouldNameWhatBelongsTogether() {
+    void shouldNameTheMissingSettingOfAPair() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> EtcdAccess.of(new Settings(Map.of("key", "/k"))))
                 .withMessageContaining("pgbaton.etcd.tls.certificate");

@@ -11,7 +11,7 @@ class ScramSecretTest {
      * and PgBouncer accept it.
      */
     @Test
-    void shouldBeTheSameWhereverItIsAskedFor() {
+    void shouldBeDeterministic() {
         // Given
         String password = "5d41402abc4b2a76b9719d911017c592";
 

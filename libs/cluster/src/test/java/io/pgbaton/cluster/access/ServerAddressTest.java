@@ -28,7 +28,7 @@ class ServerAddressTest {
         "' 10.0.0.1:6432 ',                  '',       10.0.0.1,         6432, ''",
         "müller.example:80,                  '',       xn--mller-kva.example, 80, ''",
     })
-    void shouldReadWhatPeopleWrite(String text, String scheme, String host, int port, String rest) {
+    void shouldParseCommonAddressForms(String text, String scheme, String host, int port, String rest) {
         assertThat(ServerAddress.parse(text))
                 .isEqualTo(new ServerAddress(scheme, null, host, port, rest));
     }
@@ -50,14 +50,14 @@ class ServerAddressTest {
                 "-x",
                 "10.0.0.300"
             })
-    void shouldRefuseWhatIsNone(String text) {
+    void shouldRejectInvalidAddresses(String text) {
         assertThatThrownBy(() -> ServerAddress.parse(text))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     /** In a webhook URL, both the login and the path are secrets that allow posting messages. */
     @Test
-    void shouldNotShowWhatMayBeSecret() {
+    void shouldHidePartsThatMayBeSecret() {
         assertThat(ServerAddress.parse("https://ann:sesame@[fd00::1]:8443/T0PSECRET"))
                 .hasToString("https://[fd00::1]:8443");
     }

@@ -15,7 +15,7 @@ class AbandonedPromotionTest {
     private static final List<String> NODES = List.of("pg1", "pg2", "pg3");
 
     @Test
-    void shouldBeTheCandidatesOnceItMayHaveBeenSent() {
+    void shouldIncludeTheCandidateOnceThePromotionMayHaveBeenSent() {
         // When
         Set<String> promoted = in(RecoveryPhase.PROMOTING).promotedHere(NODES);
 
@@ -24,7 +24,7 @@ class AbandonedPromotionTest {
     }
 
     @Test
-    void shouldBeEverybodysOnceOthersMayFollow() {
+    void shouldIncludeAllNodesOnceOthersMayFollowTheCandidate() {
         // When
         Set<String> promoted = in(RecoveryPhase.SEALING).promotedHere(NODES);
 
@@ -33,7 +33,7 @@ class AbandonedPromotionTest {
     }
 
     @Test
-    void shouldBeNobodysWhereNobodyWasChosen() {
+    void shouldIncludeNoNodeIfNoCandidateWasChosen() {
         // Given
         Journal revoking = begun();
         Journal readopting = begun().in(RecoveryPhase.READOPTING);

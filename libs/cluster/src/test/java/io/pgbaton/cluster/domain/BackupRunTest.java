@@ -30,7 +30,7 @@ class BackupRunTest {
     }
 
     @Test
-    void shouldCountItsTriesAndKeepWhatWasAskedFor() {
+    void shouldCountAttemptsAndKeepTheRequestDetails() {
         // When
         BackupRun second = asked.begun(NOON).again(LATER, "no space").begun(LATER);
 
@@ -42,7 +42,7 @@ class BackupRunTest {
     }
 
     @Test
-    void shouldBeOverHoweverItEnds() {
+    void shouldBeFinishedAfterAnyOutcome() {
         // Given
         BackupRun.Proof proof =
                 new BackupRun.Proof("b1", NOON, Duration.ofSeconds(1), Duration.ofSeconds(9));
@@ -66,7 +66,7 @@ class BackupRunTest {
     }
 
     @Test
-    void shouldKnowWhetherSomebodyWaitsForIt() {
+    void shouldDistinguishManualFromScheduledRuns() {
         assertThat(asked.scheduled()).isFalse();
         assertThat(BackupRun.ask("2", BackupRun.SCHEDULE, NOON).scheduled()).isTrue();
     }

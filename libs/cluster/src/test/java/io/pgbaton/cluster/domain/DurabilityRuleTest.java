@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DurabilityRuleTest {
 
     @Property
-    void shouldMeetEveryAcknowledgementWithEveryAcceptedRevocation(
+    void shouldIntersectEveryAcknowledgingSetWithEveryAcceptedRevocation(
             @ForAll("rules") DurabilityRule rule) {
         // When
         List<SortedSet<String>> accepted = subsets(rule).filter(rule::revokedBy).toList();
@@ -55,7 +55,7 @@ class DurabilityRuleTest {
     }
 
     @Property
-    void shouldMeetAnyOtherAcceptedRevocation(@ForAll("rules") DurabilityRule rule) {
+    void shouldMakeAnyTwoAcceptedRevocationsIntersect(@ForAll("rules") DurabilityRule rule) {
         // When
         List<SortedSet<String>> accepted = subsets(rule).filter(rule::revokedBy).toList();
 
@@ -68,7 +68,7 @@ class DurabilityRuleTest {
     }
 
     @Property
-    void shouldAskForNoMoreThanItMust(@ForAll("rules") DurabilityRule rule) {
+    void shouldRequireNoMoreRevocationsThanNecessary(@ForAll("rules") DurabilityRule rule) {
         // Given
         int oneLess = rule.revocationsNeeded() - 1;
 
@@ -124,7 +124,7 @@ class DurabilityRuleTest {
         "1, 1, 1", "2, 1, 2", "2, 2, 2", "3, 1, 3", "3, 2, 2", "3, 3, 2", "4, 2, 3", "4, 3, 3",
         "5, 2, 4", "7, 1, 7", "7, 4, 4", "7, 7, 4"
     })
-    void shouldAskForThisManyRevocations(int voters, int n, int needed) {
+    void shouldRequireTheExpectedNumberOfRevocations(int voters, int n, int needed) {
         // When
         int revocations = rule(voters, n).revocationsNeeded();
 
@@ -138,7 +138,7 @@ class DurabilityRuleTest {
      */
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3"})
-    void shouldAskForTheMajorityOnlyWhereCommitsDoNotWait(int voters, int needed) {
+    void shouldRequireOnlyAMajorityIfCommitsAreAsynchronous(int voters, int needed) {
         // When
         DurabilityRule rule = rule(voters, 0);
 
@@ -154,7 +154,7 @@ class DurabilityRuleTest {
      * that all voters are cut off from it.
      */
     @Test
-    void shouldBeStarvedWithoutAnyVoterWhereCommitsDoNotWait() {
+    void shouldBeStarvedWithoutAnyVoterIfCommitsAreAsynchronous() {
         // When
         DurabilityRule rule = rule(2, 0);
 
@@ -164,7 +164,7 @@ class DurabilityRuleTest {
     }
 
     @Test
-    void shouldWriteItsNamesForTheServer() {
+    void shouldFormatSynchronousStandbyNames() {
         // When
         StandbyNames names = rule(2, 1).names();
 
@@ -203,7 +203,7 @@ class DurabilityRuleTest {
     }
 
     @Test
-    void shouldNotChangeWithTheSetItWasMadeOf() {
+    void shouldCopyTheVoterSetDefensively() {
         // Given
         SortedSet<String> voters = new TreeSet<>(List.of("pg2"));
         DurabilityRule rule = new DurabilityRule(Epoch.FIRST, "pg1", voters, 1);

@@ -24,7 +24,7 @@ class EpochRecordTest {
         "SEALED, 5, true",
         "READOPTED, 4, true"
     })
-    void shouldKeepANodeFromFollowingAnotherLine(
+    void shouldRequireARecloneBeforeANodeFollowsAnotherHistory(
             EpochRecord.Outcome outcome, int followed, boolean kept) {
         // When
         boolean mustBe = record(outcome).mustBeRecloned("pg2", promised(4), new Epoch(followed));
@@ -36,7 +36,7 @@ class EpochRecordTest {
     /** The promise is always written first, so a node without it was not changed in that epoch. */
     @ParameterizedTest
     @CsvSource({"3, false", "4, true", "5, true"})
-    void shouldLetANodeFollowThatNeverPromisedItselfToTheEpoch(int promised, boolean kept) {
+    void shouldNotRequireARecloneOfANodeWithoutTheEpochsPromise(int promised, boolean kept) {
         // When
         boolean mustBe =
                 record(EpochRecord.Outcome.ABANDONED)
@@ -47,7 +47,7 @@ class EpochRecordTest {
     }
 
     @Test
-    void shouldLetANodeFollowThatIsNotOnRecord() {
+    void shouldNotRequireARecloneOfAnUnlistedNode() {
         // When
         boolean mustBe =
                 record(EpochRecord.Outcome.ABANDONED)
@@ -70,7 +70,7 @@ class EpochRecordTest {
 
     /** Adding nodes to the reclone list must not remove those already on it. */
     @Test
-    void shouldKeepThoseThatAreOnRecordWhenMoreCome() {
+    void shouldKeepListedNodesWhenMoreAreAddedToTheRecloneList() {
         // When
         EpochRecord more = record(EpochRecord.Outcome.ABANDONED).toReclone(List.of("pg3", "pg1"));
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class EpochTest {
 
     @Property
-    void shouldOnlyRise(@ForAll @LongRange(max = Long.MAX_VALUE - 1) long number) {
+    void shouldOnlyIncrease(@ForAll @LongRange(max = Long.MAX_VALUE - 1) long number) {
         // Given
         Epoch epoch = new Epoch(number);
 

@@ -30,7 +30,7 @@ class FailoverRequestTest {
     private final FailoverRequest order = look.accepting("2", report.missing(), NOW);
 
     @Test
-    void shouldAcceptWhatWasShownAndNothingElse() {
+    void shouldAcceptOnlyTheLossThatTheDryRunShowed() {
         // Then
         assertThat(look.dryRun()).isTrue();
         assertThat(look.without()).isEmpty();
@@ -40,7 +40,7 @@ class FailoverRequestTest {
     }
 
     @Test
-    void shouldOrderOneEpochOnlyWhileItRuns() {
+    void shouldApplyToOneEpochAndOnlyWhileRunning() {
         // When
         FailoverRequest running = order.running(new Epoch(4), report);
 
@@ -52,7 +52,7 @@ class FailoverRequestTest {
     }
 
     @Test
-    void shouldTellWhoAnswersForWhat() {
+    void shouldDescribeWhoForcedItAndWhatTheyAccepted() {
         // Then
         assertThat(order.told())
                 .isEqualTo(
@@ -60,7 +60,7 @@ class FailoverRequestTest {
     }
 
     @Test
-    void shouldEndByWhoIsPrimary() {
+    void shouldDeriveItsResultFromWhichNodeIsPrimary() {
         // Given
         FailoverRequest running = order.running(new Epoch(4), report);
 
@@ -97,7 +97,7 @@ class FailoverRequestTest {
     }
 
     @Test
-    void shouldExpireWhileNobodyBeganIt() {
+    void shouldExpireIfNotStarted() {
         // Then
         assertThat(order.expired(NOW.plusSeconds(60))).isFalse();
         assertThat(order.expired(NOW.plusSeconds(61))).isTrue();
@@ -105,7 +105,7 @@ class FailoverRequestTest {
     }
 
     @Test
-    void shouldComeBackFromTheStoreAsItWas() {
+    void shouldSurviveAJsonRoundTrip() {
         // Given
         FailoverRequest running = order.running(new Epoch(4), report);
 

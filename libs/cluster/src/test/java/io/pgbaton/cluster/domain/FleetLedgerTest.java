@@ -27,7 +27,7 @@ class FleetLedgerTest {
     }
 
     @Test
-    void shouldCountAClusterOnceAndForgetWhatIsOld() {
+    void shouldCountAClusterOnceAndDropExpiredEntries() {
         // When
         FleetLedger next = two.with("users", NOW.plusSeconds(30), MINUTE);
 
@@ -37,7 +37,7 @@ class FleetLedgerTest {
     }
 
     @Test
-    void shouldCountWhatAClockThatIsAheadWrote() {
+    void shouldCountEntriesWithAFutureTimestamp() {
         // Given
         FleetLedger ahead = FleetLedger.EMPTY.with("orders", NOW.plusSeconds(5), MINUTE);
 
@@ -46,7 +46,7 @@ class FleetLedgerTest {
     }
 
     @Test
-    void shouldComeBackFromTheStoreAsItWas() {
+    void shouldSurviveAJsonRoundTrip() {
         // Then
         assertThat(Json.read(Json.write(two), FleetLedger.class)).isEqualTo(two);
     }

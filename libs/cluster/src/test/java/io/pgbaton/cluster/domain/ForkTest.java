@@ -23,7 +23,7 @@ class ForkTest {
         "2, 1000, false",
         "4, 1000, false"
     })
-    void shouldBeReachedByALogWithEveryWholeRecord(int timeline, long end, boolean reached) {
+    void shouldBeReachedByWalThatHasEveryCompleteRecord(int timeline, long end, boolean reached) {
         // Given
         Position log =
                 new Position(
@@ -46,7 +46,7 @@ class ForkTest {
         "3, 1200, true, 990",
         "2, 1000, false, 990"
     })
-    void shouldBeLeftAtItsLastWholeRecordOrLater(int from, long at, boolean left, long shared) {
+    void shouldMatchATimelineSwitchAtItsLastCompleteRecordOrLater(int from, long at, boolean left, long shared) {
         // Given
         TimelineHistory history =
                 new TimelineHistory(5, List.of(new TimelineHistory.Switch(from, new Lsn(at))));
@@ -62,7 +62,7 @@ class ForkTest {
     /** Older versions did not record the end of the last complete WAL record in the journal. */
     @ParameterizedTest
     @CsvSource({"900, 900", "1200, 1000"})
-    void shouldShareUpToTheEndInAnOlderJournal(long at, long shared) {
+    void shouldCountWalUpToItsEndAsSharedInAnOlderVersionsJournal(long at, long shared) {
         // Given
         Fork older = new Fork(3, new Lsn(1000), null);
         TimelineHistory history =

@@ -14,7 +14,7 @@ class JournalStepsTest {
 
     /** A forced epoch proves nothing about the voters that the operator overrode (H4). */
     @Test
-    void shouldBeOrderedOnlyWhereAStepSaysSo() {
+    void shouldCountAsForcedOnlyIfAStepRecordsIt() {
         // Given
         Journal ran = begun.with(step("revoked", "pg2, pg3"));
 
@@ -32,7 +32,7 @@ class JournalStepsTest {
      * retried.
      */
     @Test
-    void shouldTellTheLastReasonWhyItWasGivenUp() {
+    void shouldReportTheLastReasonWhyItWasAborted() {
         // Given
         Journal ran = begun.with(step("paused", "2 pools")).with(step(Journal.GIVEN_UP, null));
 

@@ -17,7 +17,7 @@ class JournalTest {
             Journal.begin(new Epoch(5), 42, Journal.Kind.FAILOVER, "pg1", "dead: proof", BEGAN);
 
     @Test
-    void shouldBeginWithRevokingAndNobodyChosen() {
+    void shouldBeginInRevokingWithoutACandidate() {
         // When
         Journal journal = fresh;
 
@@ -69,7 +69,7 @@ class JournalTest {
     }
 
     @Test
-    void shouldNotChooseOnceItReadopts() {
+    void shouldNotChooseACandidateOnceReadopting() {
         // Given
         Journal readopting = fresh.in(RecoveryPhase.READOPTING);
 
@@ -80,7 +80,7 @@ class JournalTest {
     }
 
     @Test
-    void shouldChangeOnlyTheTokenInOtherHands() {
+    void shouldChangeOnlyTheTokenWhenAnotherDeciderTakesOver() {
         // Given
         Journal chosen =
                 fresh.choosing(candidate("pg2"), Map.of("pg3", "x"))

@@ -86,7 +86,7 @@ class LsnTest {
                 "123456789/0",
                 "0/123456789"
             })
-    void shouldRefuseWhatIsNoLsn(String text) {
+    void shouldRejectAnInvalidLsn(String text) {
         // When, Then
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Lsn.parse(text))

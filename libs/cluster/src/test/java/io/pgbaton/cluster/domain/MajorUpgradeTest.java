@@ -14,7 +14,7 @@ class MajorUpgradeTest {
                     .in(State.BUILDING, "pg2-18 copies pg2");
 
     @Test
-    void shouldSayWhoServesAndWhatComesNext() {
+    void shouldReportTheActiveSideAndTheNextStep() {
         // Given
         MajorUpgrade moved = order.exchanged("", Lsn.ZERO, "moved by ann");
 
@@ -39,7 +39,7 @@ class MajorUpgradeTest {
     }
 
     @Test
-    void shouldKeepTheRoleWhereTheOtherSideFollowsIt() {
+    void shouldPinThePrimaryWhileTheOtherSideReplicatesFromIt() {
         // Given
         MajorUpgrade moved = order.exchanged("", Lsn.ZERO, "moved");
 
@@ -50,7 +50,7 @@ class MajorUpgradeTest {
     }
 
     @Test
-    void shouldBeginAnewBeforeTheFirstMoveAndHaveNoWayBackAfterIt() {
+    void shouldStartOverIfThePrimaryIsLostBeforeTheFirstSwitchAndLoseTheSwitchbackAfter() {
         // Given
         MajorUpgrade moved = order.exchanged("", Lsn.ZERO, "moved");
 
@@ -61,7 +61,7 @@ class MajorUpgradeTest {
     }
 
     @Test
-    void shouldSayWhoAgreedToWhat() {
+    void shouldReportWhoAcceptedWhichDifferences() {
         // When
         MajorUpgrade wanted = order.ordered("bob", List.of("index a", "index b"));
 

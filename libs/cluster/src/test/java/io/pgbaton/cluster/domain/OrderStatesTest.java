@@ -52,7 +52,7 @@ class OrderStatesTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldBeOverOnceASwitchoverIsAnswered(SwitchoverRequest.State state) {
+    void shouldBeFinishedOnceASwitchoverHasAResult(SwitchoverRequest.State state) {
         // Given
         boolean goesOn =
                 EnumSet.of(SwitchoverRequest.State.ASKED, SwitchoverRequest.State.RUNNING)
@@ -64,7 +64,7 @@ class OrderStatesTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldBeOverOnceAFailoverIsAnswered(FailoverRequest.State state) {
+    void shouldBeFinishedOnceAFailoverHasAResult(FailoverRequest.State state) {
         // Given
         boolean goesOn =
                 EnumSet.of(FailoverRequest.State.ASKED, FailoverRequest.State.RUNNING)
@@ -75,7 +75,7 @@ class OrderStatesTest {
     }
 
     @Test
-    void shouldTellWhyAFailoverIsNotExecutedAnyMore() {
+    void shouldReportWhyAFailoverIsNoLongerExecuted() {
         // When
         FailoverRequest withdrawn =
                 failover.running(new Epoch(4), found).withdrawn("pg1 answers again");
@@ -88,19 +88,19 @@ class OrderStatesTest {
     }
 
     @Test
-    void shouldTellOnlyWhatSomebodyAnswersFor() {
+    void shouldDescribeOnlyTheRisksThatTheOperatorAccepted() {
         assertThat(failover.told()).isEqualTo("forced by ann: it burns");
     }
 
     @Test
-    void shouldExpireWhereNobodyBeganARestart() {
+    void shouldExpireIfARestartWasNotStarted() {
         assertThat(restart.expired(NOW.plus(RestartRequest.EXPIRES))).isFalse();
         assertThat(restart.expired(NOW.plus(RestartRequest.EXPIRES).plusMillis(1))).isTrue();
         assertThat(restart.planned(List.of()).expired(NOW.plusSeconds(9999))).isFalse();
     }
 
     @Test
-    void shouldObjectWithTheChecksThatFailed() {
+    void shouldListTheFailedChecks() {
         assertThat(preflight.objections())
                 .extracting(SwitchoverReport.Check::name)
                 .containsExactly("rule");

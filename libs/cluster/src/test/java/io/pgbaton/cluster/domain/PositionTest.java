@@ -60,7 +60,7 @@ class PositionTest {
     }
 
     @Test
-    void shouldSeeAPromotionThatNoMarkerFollows() {
+    void shouldDetectAPromotionWithoutALaterMarker() {
         // Given
         Position position = new Position(FIRST, history(2, 1, 1000), lsn(1200));
 
@@ -73,7 +73,7 @@ class PositionTest {
 
     @ParameterizedTest
     @CsvSource({"1000, false", "999, true", "1001, false"})
-    void shouldTakeAMarkerAtOrPastTheSwitchAsItsMarker(long markedAt, boolean unmarked) {
+    void shouldAttributeAMarkerAtOrPastTheTimelineSwitchToThatPromotion(long markedAt, boolean unmarked) {
         // Given
         Position position =
                 new Position(marker(2, "pg2", markedAt), history(2, 1, 1000), lsn(1200));
@@ -98,7 +98,7 @@ class PositionTest {
     }
 
     @Test
-    void shouldLookAtTheLastSwitchOnly() {
+    void shouldConsiderOnlyTheLastTimelineSwitch() {
         // Given
         Position position = new Position(SECOND, history(3, 1, 1000, 2, 2000), lsn(2200));
 
@@ -110,7 +110,7 @@ class PositionTest {
     }
 
     @Test
-    void shouldBeOnTheLineOfTheCandidateThatItFollowed() {
+    void shouldShareTheHistoryOfTheCandidateThatItFollowed() {
         // Given
         Position follower = new Position(FIRST, history(1), lsn(1000));
         Position candidate = new Position(FIRST, history(2, 1, 1000), lsn(1000));
@@ -123,7 +123,7 @@ class PositionTest {
     }
 
     @Test
-    void shouldNotBeOnTheLineWhenItIsPastTheFork() {
+    void shouldBeDivergedWhenPastTheFork() {
         // Given
         Position follower = new Position(FIRST, history(1), lsn(1001));
         Position candidate = new Position(FIRST, history(2, 1, 1000), lsn(1000));
@@ -138,7 +138,7 @@ class PositionTest {
     /** Without a timeline switch, as in a re-adoption, the fork LSN is the only limit. */
     @ParameterizedTest
     @CsvSource({"999, true", "1000, true", "1001, false"})
-    void shouldNotBeOnTheLinePastTheCutOfTheSameTimeline(long end, boolean expected) {
+    void shouldBeDivergedWhenPastTheForkLsnOnTheSameTimeline(long end, boolean expected) {
         // Given
         Position follower = new Position(FIRST, history(1), lsn(end));
         Position readopted = new Position(FIRST, history(1), lsn(1000));
@@ -155,7 +155,7 @@ class PositionTest {
      * would wrongly accept the standby.
      */
     @Test
-    void shouldNotBeOnTheLinePastWhereTheHistoryLeftItsTimeline() {
+    void shouldBeDivergedWhenPastTheSwitchPointOfItsTimeline() {
         // Given
         Position follower = new Position(FIRST, history(1), lsn(900));
         Position candidate = new Position(FIRST, history(2, 1, 800), lsn(1000));
@@ -170,7 +170,7 @@ class PositionTest {
     /** V11: two nodes can each create a timeline with the same number. */
     @ParameterizedTest
     @CsvSource({"2, pg3, 1100", "2, pg2, 1101", "3, pg2, 1100"})
-    void shouldNotBeOneLineWithTheSameTimelineUnderAnotherMarker(
+    void shouldNotShareHistoryWithTheSameTimelineUnderAnotherMarker(
             long epoch, String node, long markedAt) {
         // Given
         Position follower =
@@ -188,7 +188,7 @@ class PositionTest {
      * V11: the timeline numbers and the marker are the same, but no marker follows this promotion.
      */
     @Test
-    void shouldNotBeOneLineWithAnUnmarkedPromotionInIt() {
+    void shouldNotShareHistoryAcrossAnUnmarkedPromotion() {
         // Given
         Position stray = new Position(FIRST, history(2, 1, 1000), lsn(1000));
         Position candidate = new Position(FIRST, history(2, 1, 1000), lsn(1000));
@@ -201,7 +201,7 @@ class PositionTest {
     }
 
     @Test
-    void shouldNotBeOneLineWithATimelineThatIsNoAncestor() {
+    void shouldNotShareHistoryWithATimelineThatIsNotAnAncestor() {
         // Given
         Position follower = new Position(SECOND, history(3, 1, 1000, 2, 1050), lsn(1200));
         Position candidate = new Position(SECOND, history(4, 1, 1000), lsn(1500));

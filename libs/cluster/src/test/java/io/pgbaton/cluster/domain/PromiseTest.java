@@ -49,7 +49,7 @@ class PromiseTest {
 
     @ParameterizedTest
     @NullAndEmptySource
-    void shouldTakeAnAbsentSettingForNoPromise(@org.jspecify.annotations.Nullable String text) {
+    void shouldTreatAnAbsentSettingAsNoPromise(@org.jspecify.annotations.Nullable String text) {
         // When
         Promise promise = Promise.parse(text);
 
@@ -84,7 +84,7 @@ class PromiseTest {
     }
 
     @Test
-    void shouldNotForbidItself() {
+    void shouldNotForbidAnEqualPromise() {
         // Given
         Promise promise = new Promise(new Epoch(7), 11);
 

@@ -39,7 +39,7 @@ class RecoveryPhaseTest {
 
     @ParameterizedTest
     @FieldSource("LIVES")
-    void shouldLiveThroughItsPhases(List<RecoveryPhase> life) {
+    void shouldTransitionThroughItsPhases(List<RecoveryPhase> life) {
         // Given
         Journal journal = journal(life.getFirst());
 
@@ -55,7 +55,7 @@ class RecoveryPhaseTest {
 
     @ParameterizedTest
     @FieldSource("LIVES")
-    void shouldLeadToAllThatComesLaterAndToNothingBefore(List<RecoveryPhase> life) {
+    void shouldReachEveryLaterPhaseAndNoEarlierOne(List<RecoveryPhase> life) {
         for (int i = 0; i < life.size(); i++) {
             for (int j = 0; j < life.size(); j++) {
                 assertThat(life.get(i).leadsTo(life.get(j))).isEqualTo(i < j);

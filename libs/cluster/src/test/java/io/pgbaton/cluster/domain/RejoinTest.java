@@ -15,19 +15,19 @@ class RejoinTest {
     private final Rejoin.Lost lost = new Rejoin.Lost(3, new Lsn(0x100), new Lsn(0x180), 2);
 
     @Test
-    void shouldTellHowMuchWasLost() {
+    void shouldReportHowMuchWalWasLost() {
         assertThat(lost.size()).isEqualTo(128);
         assertThat(lost)
                 .hasToString("2 transactions in 128 bytes, from 0/100 to 0/180 on timeline 3");
     }
 
     @Test
-    void shouldHaveLostNothingThatItNeverHad() {
+    void shouldNotCountWalThatTheNodeNeverHadAsLost() {
         assertThat(new Rejoin.Lost(3, new Lsn(0x180), new Lsn(0x100), 0).size()).isZero();
     }
 
     @Test
-    void shouldBeTheSameOnceItWasTold() {
+    void shouldKeepItsOtherFieldsWhenMarkedAsPublished() {
         // Given
         Rejoin rejoin =
                 new Rejoin("pg1", new Epoch(4), Rejoin.How.REWOUND, lost, Instant.EPOCH, false);
@@ -49,7 +49,7 @@ class RejoinTest {
     }
 
     @Test
-    void shouldLeaveTheRecordOnlyOfWhoWasRecloned() {
+    void shouldRemoveOnlyReclonedNodesFromTheEpochRecord() {
         // Given
         EpochRecord record =
                 new EpochRecord(

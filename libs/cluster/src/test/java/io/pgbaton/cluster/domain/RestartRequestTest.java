@@ -21,7 +21,7 @@ class RestartRequestTest {
     private final RestartRequest asked = RestartRequest.ask("1", "ann", null, false, NOW);
 
     @Test
-    void shouldTakeOneNodeAfterTheOther() {
+    void shouldRestartOneNodeAtATime() {
         // Given
         RestartRequest running = asked.planned(STOPS);
 
@@ -50,7 +50,7 @@ class RestartRequestTest {
     }
 
     @Test
-    void shouldKeepWhereItStopped() {
+    void shouldRecordWhereItStopped() {
         // When
         RestartRequest stopped =
                 asked.planned(STOPS)
@@ -63,7 +63,7 @@ class RestartRequestTest {
     }
 
     @Test
-    void shouldComeBackFromTheStoreAsItWas() {
+    void shouldSurviveARoundTripThroughEtcd() {
         // Given
         RestartRequest running = asked.planned(STOPS).stepped(Step.RESTARTING, NOW);
 

@@ -16,7 +16,7 @@ class RestorationTest {
      * discarded period.
      */
     @Test
-    void shouldFindAMomentOnTheTimelineThatTheClusterHadThen() {
+    void shouldFindATargetTimeOnTheTimelineThatWasCurrentThen() {
         // Given: a restore to 2:00 that completes at 3:20, and a restore to 2:30 that completes at
         // 4:00
         Restoration first = order("02:00", 3, 3, null).done("", at("03:20"));
@@ -34,12 +34,12 @@ class RestorationTest {
     }
 
     @Test
-    void shouldGiveUpNothingWhereItIsTakenBack() {
+    void shouldDiscardNoHistoryWhenCanceled() {
         assertThat(order("02:00", 3, 3, null).cancelled("by ann").detours()).isEmpty();
     }
 
     @Test
-    void shouldBeAllowedMoreWhileItRuns() {
+    void shouldAcceptFurtherPermissionsWhileRunning() {
         // When
         Restoration more = order("02:00", 3, 3, null).allowing(Set.of("pg3"), true);
 

@@ -32,7 +32,7 @@ class StandbyNamesTest {
     }
 
     @Test
-    void shouldTellWhomItNamesButPgbatonsOwn() {
+    void shouldListTheStandbyNamesExceptPgbatonsPlaceholders() {
         // When, Then
         assertThat(new StandbyNames("ANY 1 (\"pg1\", \"a\"\"b\")").standbys())
                 .containsExactlyInAnyOrder("pg1", "a\"b");
@@ -41,7 +41,7 @@ class StandbyNamesTest {
     }
 
     @Test
-    void shouldArmAStandbyWithANameThatNobodyHas() {
+    void shouldConfigureAStandbyWithAPlaceholderName() {
         // When
         String value = StandbyNames.NONE.value();
 
@@ -50,7 +50,7 @@ class StandbyNamesTest {
     }
 
     @Test
-    void shouldFenceWithANameThatNobodyHas() {
+    void shouldFenceWithANameThatNoStandbyHas() {
         // When
         StandbyNames fenced = StandbyNames.fenced(new Epoch(4));
 
@@ -59,7 +59,7 @@ class StandbyNamesTest {
     }
 
     @Test
-    void shouldMatchOnlyItsVeryValue() {
+    void shouldMatchOnlyItsExactValue() {
         // Given
         StandbyNames names = StandbyNames.any(1, List.of("pg2"));
 

@@ -32,7 +32,7 @@ class SwitchoverRequestTest {
     }
 
     @Test
-    void shouldTellWhyTheOldPrimaryTookTheWritesBack() {
+    void shouldReportWhyTheOldPrimaryWasReinstated() {
         // When
         SwitchoverRequest readopted = running.ended(sealed(4, "pg1"), "pool rw did not pause");
         SwitchoverRequest abandoned = running.ended(sealed(3, "pg1"), "pool rw did not pause");
@@ -44,7 +44,7 @@ class SwitchoverRequestTest {
     }
 
     @Test
-    void shouldBeOvertakenWhenAThirdNodeIsPrimary() {
+    void shouldBeSupersededWhenAThirdNodeIsPrimary() {
         // When
         SwitchoverRequest ended = running.ended(sealed(5, "pg3"), null);
 
@@ -55,7 +55,7 @@ class SwitchoverRequestTest {
 
     /** The author field must show that pgbaton itself made the request, and for which verdict. */
     @Test
-    void shouldSayForWhichVerdictTheClusterFileAskedForIt() {
+    void shouldNameTheVerdictThatTriggeredAnAutomaticRequest() {
         // When
         SwitchoverRequest request = SwitchoverRequest.byPolicy("1", "disk-full", NOW);
 
@@ -93,7 +93,7 @@ class SwitchoverRequestTest {
     }
 
     @Test
-    void shouldReadBackFromTheStore() {
+    void shouldReadBackFromEtcd() {
         // When
         SwitchoverRequest read = Json.read(Json.write(running), SwitchoverRequest.class);
 

@@ -63,7 +63,7 @@ class TimelineHistoryTest {
     }
 
     @Test
-    void shouldTellWhereEachTimelineWasLeft() {
+    void shouldReturnTheSwitchPointOfEachTimeline() {
         // When
         List<java.util.Optional<Lsn>> left =
                 List.of(THIRD.leftAt(1), THIRD.leftAt(2), THIRD.leftAt(3), THIRD.leftAt(4));
@@ -87,7 +87,7 @@ class TimelineHistoryTest {
         "3, 0/9999, true",
         "4, 0/1, false"
     })
-    void shouldReachAnAncestorUpToWhereItWasLeft(int timeline, String end, boolean reaches) {
+    void shouldIncludeAnAncestorTimelineUpToItsSwitchPoint(int timeline, String end, boolean reaches) {
         // When
         boolean reached = THIRD.reaches(timeline, Lsn.parse(end));
 

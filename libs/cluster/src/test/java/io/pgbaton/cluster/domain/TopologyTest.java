@@ -16,7 +16,7 @@ class TopologyTest {
             new Topology(Epoch.FIRST, "pg1", BOTH, null, 1, Instant.EPOCH, "adopted");
 
     @Test
-    void shouldCountTheRuleInForce() {
+    void shouldCountTheCurrentRule() {
         // When
         List<DurabilityRule> rules = topology.rules();
 
@@ -35,7 +35,7 @@ class TopologyTest {
     }
 
     @Test
-    void shouldHaveOneRuleOnceTheNewOneIsInForce() {
+    void shouldHaveOneRuleOnceTheNewOneIsApplied() {
         // Given
         Topology changing = topology.withPending(ONE);
 

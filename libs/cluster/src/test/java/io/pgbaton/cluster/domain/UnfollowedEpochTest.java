@@ -18,7 +18,7 @@ class UnfollowedEpochTest {
     private static final Epoch SEALED = new Epoch(3);
 
     @Test
-    void shouldHaveAcknowledgedNothingWhereNobodyWasSentToItsCandidate() {
+    void shouldHaveAcknowledgedNothingIfNoStandbyWasRepointedToItsCandidate() {
         // When
         EpochRecord unfollowed = givenUp(4, "pg2", 1, RecoveryPhase.PROMOTING);
         EpochRecord followed = givenUp(4, "pg2", 1, RecoveryPhase.SEALING);
@@ -32,7 +32,7 @@ class UnfollowedEpochTest {
     }
 
     @Test
-    void shouldLetTheLastThatWasFollowedGoOnAndThoseAfterIt() {
+    void shouldLetTheLastFollowedCandidateAndLaterOnesContinue() {
         // Given
         EpochRecord first = givenUp(4, "pg2", 1, RecoveryPhase.SEALING);
         EpochRecord second = givenUp(5, "pg3", 1, RecoveryPhase.SEALING);
@@ -47,7 +47,7 @@ class UnfollowedEpochTest {
     }
 
     @Test
-    void shouldLetNobodyGoOnWhoProvesNothing() {
+    void shouldNotLetACandidateContinueWhoseEpochProvesNothing() {
         // Given
         Journal ordered =
                 chosen(5, "pg3", 1)
@@ -64,7 +64,7 @@ class UnfollowedEpochTest {
     }
 
     @Test
-    void shouldTellWhoseWordTheMarkerWaitsFor() {
+    void shouldReturnTheRuleWhoseVotersMustAcknowledgeTheMarker() {
         // Given
         DurabilityRule inForce = rule(3, "pg1", 1);
         Journal promoting = chosen(4, "pg2", 1);

@@ -48,7 +48,7 @@ class ClusterSpecReaderTest {
     /** Playbooks name nodes, vantages and pools after the host's name in the inventory. */
     @ParameterizedTest
     @ValueSource(strings = {"10.0.0.1", "db1.example.com", "pg_node01", "PG1"})
-    void shouldTakeEachNameThatAHostHas(String host) {
+    void shouldAcceptAnyHostNameAsAName(String host) {
         // Given
         String yaml =
                 MINIMAL.replace("name: pg1", "name: " + host)
@@ -120,7 +120,7 @@ class ClusterSpecReaderTest {
     }
 
     @Test
-    void shouldTellEveryProblemWithItsLine() {
+    void shouldReportEveryProblemWithItsLineNumber() {
         // Given
         String yaml =
                 MINIMAL.replace("name: pg2", "name: pg1")
@@ -241,7 +241,7 @@ class ClusterSpecReaderTest {
                 "'- a' | a list was found where a mapping of keys to values is expected",
                 "'a: &x [*x]' | a: unknown key",
             })
-    void shouldRefuseWhatIsNoClusterFile(String yaml, String reason) {
+    void shouldRefuseInputThatIsNotAClusterFile(String yaml, String reason) {
         // When / Then
         assertThatThrownBy(() -> ClusterSpecReader.read(yaml, "cluster.yaml"))
                 .isInstanceOf(InvalidSpec.class)
@@ -249,7 +249,7 @@ class ClusterSpecReaderTest {
     }
 
     @Test
-    void shouldAcceptNoSynchronousStandbyWhereTheLossIsAccepted() {
+    void shouldAllowZeroSynchronousStandbysIfDataLossIsAccepted() {
         // Given
         String yaml = MINIMAL + "  durability: { synchronousStandbys: 0, whenShort: degrade }\n";
 

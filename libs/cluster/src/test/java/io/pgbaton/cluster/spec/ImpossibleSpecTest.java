@@ -71,7 +71,7 @@ class ImpossibleSpecTest {
     }
 
     @Test
-    void shouldRefuseBackupsOfAClusterThatIsSealedByNobody() {
+    void shouldRefuseBackupsOfAPatroniCluster() {
         assertRefused(
                 MinimalFile.with("backup: { engine: pgbackrest, repository: /etc/pgbackrest.conf }")
                         .replace("engine: streaming", "engine: patroni"),
@@ -124,7 +124,7 @@ class ImpossibleSpecTest {
      * The same path is valid for two PgBouncers on two hosts, each with its own pool-configurator.
      */
     @Test
-    void shouldTakeAFragmentOfTwoPoolsThatSaysTheSameForBoth() {
+    void shouldAcceptASharedFragmentWithTheSameContentForBothPools() {
         // When
         ClusterSpec spec = ClusterSpecReader.read(pools("orders", "orders"), "cluster.yaml");
 
@@ -133,7 +133,7 @@ class ImpossibleSpecTest {
     }
 
     @Test
-    void shouldRefuseToKeepAutomationInRegionsOfOneNode() {
+    void shouldRefuseSameRegionFailoverIfEachRegionHasOneNode() {
         assertRefused(
                 MinimalFile.with("failover: { region: same }")
                         .replace("host: 127.0.0.12", "host: 127.0.0.12, region: eu-north")
@@ -142,7 +142,7 @@ class ImpossibleSpecTest {
     }
 
     @Test
-    void shouldTakeARegionOfTwoThatAutomationStaysIn() {
+    void shouldAcceptSameRegionFailoverInARegionWithTwoNodes() {
         // Given
         String yaml =
                 MinimalFile.with("failover: { region: same }")
@@ -156,7 +156,7 @@ class ImpossibleSpecTest {
     }
 
     @Test
-    void shouldRefuseAFileThatEtcdWouldNotTake() {
+    void shouldRefuseAFileThatEtcdWouldReject() {
         assertRefused(
                 MinimalFile.TEXT + "#".repeat(500_000) + "\n",
                 "cluster.yaml:1: has more than 500000");

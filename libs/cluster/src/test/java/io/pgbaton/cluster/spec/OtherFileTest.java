@@ -26,13 +26,13 @@ class OtherFileTest {
     private static final String NEW = new OtherSide(17, 18).file(OLD);
 
     @Test
-    void shouldStayAsItIsWhileNothingElseDiffers() {
+    void shouldStayUnchangedIfTheFilesDifferOnlyInTheirSide() {
         assertThat(OtherFile.renewed(OLD, NEW)).isEqualTo(OLD);
         assertThat(OtherFile.renewed(NEW, OLD)).isEqualTo(NEW);
     }
 
     @Test
-    void shouldHaveWhatWasChangedInTheFileInForceAndItsOwnNodes() {
+    void shouldCopyChangesFromTheCurrentFileAndKeepItsOwnNodes() {
         // Given
         String changed = NEW + "  reads: { maxLag: 3s }\n";
 

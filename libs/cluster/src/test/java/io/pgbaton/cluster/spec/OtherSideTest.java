@@ -28,7 +28,7 @@ class OtherSideTest {
             """;
 
     @Test
-    void shouldHaveTheNextPortOtherNamesAndAnotherRestart() {
+    void shouldUseTheNextPortOtherNamesAndAnotherRestartCommand() {
         // When
         ClusterSpec other = ClusterSpecReader.stored(new OtherSide(17, 18).file(FILE));
 
@@ -42,7 +42,7 @@ class OtherSideTest {
     }
 
     @Test
-    void shouldComeBackToTheFirstPortWithTheVersionAfterThat() {
+    void shouldReturnToTheOriginalPortAtTheNextUpgrade() {
         // When
         String next = new OtherSide(17, 18).file(FILE);
         ClusterSpec last = ClusterSpecReader.stored(new OtherSide(18, 19).file(next));
@@ -64,7 +64,7 @@ class OtherSideTest {
                     engine: wal-g, repository: /home/postgres/.walg.json     | /home/postgres/.walg-18.json | orders
                     engine: wal-g, repository: /etc/wal-g.d/orders           | /etc/wal-g.d/orders-18 | orders
                     """)
-    void shouldHaveAPlaceOfItsOwnInTheRepository(String section, String repository, String stanza) {
+    void shouldUseASeparateLocationInTheBackupRepository(String section, String repository, String stanza) {
         // When
         String next = new OtherSide(17, 18).file(FILE + "  backup: { " + section + " }\n");
 

@@ -35,7 +35,7 @@ class PasswordFileTest {
     /** PowerShell and Windows editors write a byte-order mark at the start of the file. */
     @ParameterizedTest
     @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void shouldNotTakeAMarkForAPartOfThePassword(String charset) throws IOException {
+    void shouldNotTreatAByteOrderMarkAsPartOfThePassword(String charset) throws IOException {
         // Given
         Path file = file("control", "", "rw-------");
         Files.write(file, "\ufeffse\u00e4cret\r\n".getBytes(Charset.forName(charset)));
@@ -73,7 +73,7 @@ class PasswordFileTest {
      * root.
      */
     @Test
-    void shouldTakeWhatRootHandsToOneGroup() {
+    void shouldAcceptAGroupReadableFileOwnedByRoot() {
         assertThat(PasswordFile.handedOver(0, mode("r--r-----"))).isTrue();
         assertThat(PasswordFile.handedOver(0, mode("rw-rw----"))).isFalse();
         assertThat(PasswordFile.handedOver(0, mode("r--r--r--"))).isFalse();
@@ -85,7 +85,7 @@ class PasswordFileTest {
     }
 
     @Test
-    void shouldTellWhatToDoAboutAMissingFile() {
+    void shouldSuggestARemedyForAMissingFile() {
         // Given
         Path file = folder.resolve("none");
 
@@ -98,7 +98,7 @@ class PasswordFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"*:*:*:pgbaton:secret\n", "10.0.0.1:9898:pgbaton:secret\n"})
-    void shouldRefuseAFileOfLibpq(String content) throws IOException {
+    void shouldRefuseAFileInPgpassFormat(String content) throws IOException {
         // Given
         Path file = file("control", content, "rw-------");
 

@@ -29,7 +29,7 @@ class PatroniSpecTest {
     }
 
     @Test
-    void shouldReadWhereTheKeysAreAndTheLoginOfTheApi() {
+    void shouldReadTheKeyLocationAndTheApiCredentials() {
         // Given
         String yaml =
                 MINIMAL
@@ -56,7 +56,7 @@ class PatroniSpecTest {
     }
 
     @Test
-    void shouldSayWhereElseToSetWhatIsPatronis() {
+    void shouldExplainWhereToConfigureSettingsThatPatroniOwns() {
         // Given
         String yaml = MINIMAL + "  nodes: []\n  durability: { synchronousStandbys: 1 }\n";
 

@@ -22,7 +22,7 @@ class PgpoolSpecTest {
                     + " }";
 
     @Test
-    void shouldReadAPgpoolWithPgBouncerBeforeIt() {
+    void shouldReadAPgpoolWithPgBouncerInFrontOfIt() {
         // When
         ClusterSpec spec = ClusterSpecReader.read(pools(PGBOUNCER, PGPOOL), "cluster.yaml");
 
@@ -67,7 +67,7 @@ class PgpoolSpecTest {
 
     /** Services of the first release reject the whole file if it has a single unknown key. */
     @Test
-    void shouldKeepThePoolsOfTheFirstReleaseOnlyForItsServices() {
+    void shouldShowFirstReleaseServicesOnlyThePoolsThatTheySupport() {
         // Given
         String known =
                 PGBOUNCER.replace("rw", "old").replace("via: pgpool, ", "").replace("21", "23");
@@ -87,7 +87,7 @@ class PgpoolSpecTest {
 
     /** Simulates how a version that does not support pgpool yet reads the stored file. */
     @Test
-    void shouldPassOverAPoolBeforeOneOfALaterType() {
+    void shouldSkipAPoolInFrontOfAPoolOfAnUnknownType() {
         // Given
         String yaml = pools(PGBOUNCER, PGPOOL.replace("type: pgpool", "type: later"));
 

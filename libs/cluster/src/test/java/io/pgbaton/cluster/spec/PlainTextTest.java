@@ -52,7 +52,7 @@ class PlainTextTest {
                 "name: orders | name: \u200borders",
                 "- { name: pg1 | \u2013 { name: pg1",
             })
-    void shouldStoreWhatWasMeant(String plain, String written) {
+    void shouldStoreTheIntendedValuesInNormalizedForm(String plain, String written) {
         // Given
         String yaml = PLAIN.replace(plain, written);
         assertThat(yaml).isNotEqualTo(PLAIN);
@@ -69,7 +69,7 @@ class PlainTextTest {
                 "[fd00::1] | \"fd00::1\" | fd00::1",
                 "b\u00fccher.example | \"xn--bcher-kva.example\" | xn--bcher-kva.example",
             })
-    void shouldWriteAHostAsLibpqTakesIt(String written, String stored, String host) {
+    void shouldWriteAHostInTheFormThatLibpqAccepts(String written, String stored, String host) {
         // When
         PlainText<ClusterSpec> read = read(PLAIN.replace("10.0.0.1", '"' + written + '"'));
 
@@ -99,7 +99,7 @@ class PlainTextTest {
      * Earlier versions do not support merge keys, and would report the password files as missing.
      */
     @Test
-    void shouldStoreWhatMergeKeysStandFor() {
+    void shouldExpandMergeKeysBeforeStoring() {
         // Given
         String yaml =
                 PLAIN.replace("control: {", "control: &role {")
@@ -118,7 +118,7 @@ class PlainTextTest {
     }
 
     @Test
-    void shouldTakeAnAddressInBracketsForNoList() {
+    void shouldNotTreatAnAddressInBracketsAsAList() {
         // Given
         String pools =
                 "  pools: [ { name: rw, type: pgpool, admin: %s, databases: [orders],"
@@ -130,14 +130,14 @@ class PlainTextTest {
     }
 
     @Test
-    void shouldTakeNothingForNoListOfOne() {
+    void shouldNotTreatNullAsAOneElementList() {
         assertThatThrownBy(() -> read(PLAIN.replace("silence: 10m", "vantages: null")))
                 .hasMessageContaining("nothing was found where a list is expected");
     }
 
     /** A user who names a database dump by mistake must get an error immediately. */
     @Test
-    void shouldLookNoFurtherIntoATextThatIsTooLong() {
+    void shouldRejectAnOversizedTextWithoutParsingIt() {
         // Given
         String yaml = PLAIN + "# " + "\u00a0x".repeat(5_000_000);
 
@@ -147,7 +147,7 @@ class PlainTextTest {
     }
 
     @Test
-    void shouldTakeTheQuotesOfWordProcessors() {
+    void shouldAcceptTypographicQuotes() {
         // When
         PlainText<ClusterSpec> read =
                 read(PLAIN.replace("/run/control", "\u201c/run/control\u201d"));
@@ -162,7 +162,7 @@ class PlainTextTest {
      * be changed.
      */
     @Test
-    void shouldLeaveATextAloneThatReads() {
+    void shouldLeaveAValidTextUnchanged() {
         // Given
         String yaml =
                 PLAIN
@@ -173,7 +173,7 @@ class PlainTextTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongStill() {
+    void shouldReportErrorsThatRemainAfterNormalization() {
         // Given
         String yaml = PLAIN.replace("5433", "\"5433\"").replace("10.0.0.2", "10.0.0.300");
 
@@ -186,7 +186,7 @@ class PlainTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"---\n%s", "%s---\n", "---\n# no more\n---\n%s...\n", "%s...\n"})
-    void shouldPassOverEmptyDocuments(String around) {
+    void shouldSkipEmptyDocuments(String around) {
         // When
         List<String> documents = Documents.of(around.formatted(PLAIN));
 

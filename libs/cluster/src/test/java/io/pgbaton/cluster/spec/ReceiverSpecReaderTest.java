@@ -57,7 +57,7 @@ class ReceiverSpecReaderTest {
                 "[orders] | [] | on-call.yaml:8: spec.clusters: is empty; remove the key to receive the alerts of all clusters",
                 "clusters: | cluster: | on-call.yaml:8: spec.cluster: unknown key; did you mean clusters?",
             })
-    void shouldSayWhatIsWrongAndWhere(String right, String wrong, String said) {
+    void shouldReportErrorsWithTheirLocation(String right, String wrong, String said) {
         assertThatThrownBy(
                         () -> ReceiverSpecReader.read(FILE.replace(right, wrong), "on-call.yaml"))
                 .isInstanceOf(InvalidSpec.class)
@@ -81,7 +81,7 @@ class ReceiverSpecReaderTest {
     }
 
     @Test
-    void shouldPassOverWhatALaterVersionHasAdded() {
+    void shouldIgnoreWhatALaterVersionHasAdded() {
         // When
         ReceiverSpec receiver = ReceiverSpecReader.stored(FILE + "  quiet: 22:00-06:00\n");
 

@@ -17,7 +17,7 @@ class ScheduleTest {
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
 
     @Test
-    void shouldGoByTheClockOfItsZone() {
+    void shouldUseTheLocalTimeOfItsZone() {
         // Given
         Schedule nightly = new Schedule("0 2 * * *", BERLIN);
 
@@ -46,7 +46,7 @@ class ScheduleTest {
     }
 
     @Test
-    void shouldBeDueInTheVeryMoment() {
+    void shouldBeDueAtExactlyTheScheduledTime() {
         // Given
         Schedule nightly = new Schedule("0 2 * * *", ZoneOffset.UTC);
         Instant two = Instant.parse("2026-01-10T02:00:00Z");
@@ -77,7 +77,7 @@ class ScheduleTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "at two", "0 2 * *", "0 25 * * *", "61 2 * * *", "0 0 31 2 *", "* *"})
-    void shouldRefuseWhatIsNone(String cron) {
+    void shouldRefuseAnInvalidSchedule(String cron) {
         assertThatIllegalArgumentException().isThrownBy(() -> new Schedule(cron, ZoneOffset.UTC));
     }
 }

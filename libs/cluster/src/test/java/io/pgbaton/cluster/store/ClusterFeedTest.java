@@ -75,7 +75,7 @@ class ClusterFeedTest {
     }
 
     @Test
-    void shouldTellOfEachChange() {
+    void shouldNotifyOfEachChange() {
         // Given
         feed.start();
         await().until(feed::loaded);
@@ -89,7 +89,7 @@ class ClusterFeedTest {
     }
 
     @Test
-    void shouldKeepTheSpecInForceWhenANewOneDoesNotRead() {
+    void shouldKeepTheCurrentSpecWhenANewOneCannotBeParsed() {
         // Given
         store.put(Key.spec("orders"), new StoredSpec("v1", "me", NOW));
         feed.start();
@@ -109,7 +109,7 @@ class ClusterFeedTest {
      * or recovery, is forgotten.
      */
     @Test
-    void shouldKeepWhoLeadsWhenTheStoreHasLostAll() {
+    void shouldKeepTheKnownPrimaryWhenEtcdLosesAllData() {
         // Given
         List<ClusterView> lost = new CopyOnWriteArrayList<>();
         feed.onLoss(lost::add);
@@ -132,7 +132,7 @@ class ClusterFeedTest {
     }
 
     @Test
-    void shouldTakeWhatTheStoreHasAfterALossWhateverItsRevision() {
+    void shouldAcceptEtcdsContentAfterDataLossRegardlessOfRevision() {
         // Given
         store.put(Key.file("orders"), new StoredSpec("v1", "me", NOW));
         store.put(Key.topology("orders"), topology(2));
@@ -165,7 +165,7 @@ class ClusterFeedTest {
     }
 
     @Test
-    void shouldKeepTheTopologyInForceWhenANewOneDoesNotRead() {
+    void shouldKeepTheCurrentTopologyWhenANewOneCannotBeParsed() {
         // Given
         store.put(Key.hold("orders"), new Hold(Hold.Kind.OPERATOR, "me", "x", NOW, null));
         feed.start();
@@ -181,7 +181,7 @@ class ClusterFeedTest {
     }
 
     @Test
-    void shouldForgetWhatIsGone() {
+    void shouldDropWhatWasDeletedFromEtcd() {
         // Given
         store.put(Key.decider("orders"), new Member("one", "h:1", NOW));
         feed.start();
@@ -196,7 +196,7 @@ class ClusterFeedTest {
     }
 
     @Test
-    void shouldFindWhatTheWatchDidNotTellByListing() {
+    void shouldFindChangesThatTheWatchMissedByListing() {
         // Given
         store.put(Key.decider("orders"), new Member("one", "h:1", NOW));
         feed.start();

@@ -32,7 +32,7 @@ class DeclaredFileTest {
     private final MemoryStore store = new MemoryStore();
 
     @Test
-    void shouldStandWhereTheFirstReleaseReadsIt() {
+    void shouldBeStoredUnderTheKeyThatTheFirstReleaseReads() {
         // When
         apply(PLAIN);
 
@@ -42,7 +42,7 @@ class DeclaredFileTest {
     }
 
     @Test
-    void shouldGoBySpecWhenAnOlderCommandWroteItLast() {
+    void shouldUseTheSpecKeyWhenAnOlderCommandWroteItLast() {
         // Given
         StoredSpec whole = new StoredSpec(PLAIN + "  later: { a: b }\n", "ann", NOON);
         store.commit(null, java.util.List.of(Change.create(Key.file("orders"), whole)));
@@ -56,7 +56,7 @@ class DeclaredFileTest {
     }
 
     @Test
-    void shouldReadPastWhatALaterVersionDeclares() {
+    void shouldIgnoreWhatALaterVersionDeclares() {
         // Given
         String later =
                 PLAIN

@@ -22,7 +22,7 @@ class KnownKeysTest {
 
     /** The next listing repairs the state, whichever events were delayed, compacted or lost. */
     @Property(tries = 5000)
-    void shouldEndInWhatTheStoreHas(@ForAll long seed) {
+    void shouldConvergeOnTheContentOfEtcd(@ForAll long seed) {
         // Given
         Run run = new Run(new Random(seed));
 
@@ -38,7 +38,7 @@ class KnownKeysTest {
     }
 
     @Property(tries = 5000)
-    void shouldFindNoLossWhereNothingWasLost(@ForAll long seed) {
+    void shouldDetectNoDataLossIfNothingWasLost(@ForAll long seed) {
         // Given
         Run run = new Run(new Random(seed));
 
@@ -57,7 +57,7 @@ class KnownKeysTest {
      * its revision alone.
      */
     @Example
-    void shouldFindThatAStoreHasMovedOnFromAnOldCopy() {
+    void shouldDetectAnEtcdRestoredFromAnOldCopyAndWrittenToSince() {
         // Given
         KnownKeys keys = new KnownKeys();
         keys.take(list(7, entry("a", 3), entry("b", 7)));

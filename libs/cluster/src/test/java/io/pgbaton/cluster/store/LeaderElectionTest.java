@@ -120,7 +120,7 @@ class LeaderElectionTest {
     }
 
     @Test
-    void shouldNoticeThatNobodyIsElectedWithoutAWatchToo() {
+    void shouldDetectAMissingLeaderEvenWithoutAWatch() {
         // Given
         store.put(KEY, new Member("x", "h:1", Instant.EPOCH));
         store.mute(true);

@@ -29,7 +29,7 @@ class ReplicaTest {
     }
 
     @Test
-    void shouldTellWhatIsThereAndThenEachChange() {
+    void shouldDeliverTheExistingKeysAndThenEachChange() {
         // Given
         store.put(A, "1").put(key("/other", "x"), "no");
 
@@ -47,7 +47,7 @@ class ReplicaTest {
 
     /** A value from a listing must not be delivered after a newer value from the watch. */
     @Test
-    void shouldTellEachKeyInOrderWhileListsAndTheWatchTellAtOnce() throws Exception {
+    void shouldDeliverEachKeyInOrderWhenListingsAndTheWatchRunConcurrently() throws Exception {
         // Given
         replica.read();
         Thread writer =
@@ -77,7 +77,7 @@ class ReplicaTest {
      * can see what was lost.
      */
     @Test
-    void shouldTellOfALossUntilThatWentWell() {
+    void shouldReportDataLossUntilTheListenerHasHandledIt() {
         // Given
         store.put(A, "1").put(B, "1");
         replica.read();
@@ -101,7 +101,7 @@ class ReplicaTest {
     }
 
     @Test
-    void shouldKeepWhatItHasWhileTheStoreIsAwayAndCatchUpAtOnce() {
+    void shouldKeepItsContentWhileEtcdIsDownAndCatchUpImmediately() {
         // Given
         store.put(A, "1");
         replica.follow(LONG);
@@ -122,7 +122,7 @@ class ReplicaTest {
     }
 
     @Test
-    void shouldSayThatItMayBeBehindUntilItHasLookedAgain() {
+    void shouldReportThatItMayBeStaleUntilItHasReadAgain() {
         // Given
         replica.read();
         assertThat(replica.current()).isTrue();
@@ -137,7 +137,7 @@ class ReplicaTest {
     }
 
     @Test
-    void shouldReadAtFirstAndThenOnlyWhenItIsTime() {
+    void shouldReadInitiallyAndThenOnlyWhenDue() {
         // Given
         store.mute(true);
         store.put(A, "1");
@@ -155,7 +155,7 @@ class ReplicaTest {
     }
 
     @Test
-    void shouldTellNothingOnceItIsClosed() {
+    void shouldDeliverNothingOnceClosed() {
         // Given
         store.away(true);
         replica.follow(LONG);

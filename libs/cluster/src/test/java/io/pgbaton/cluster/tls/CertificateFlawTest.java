@@ -18,7 +18,7 @@ class CertificateFlawTest {
 
     @ParameterizedTest
     @MethodSource("flaws")
-    void shouldTellWhatIsWrong(Exception cause, Kind kind, String words) {
+    void shouldDescribeTheCertificateProblem(Exception cause, Kind kind, String words) {
         SSLHandshakeException failure = new SSLHandshakeException("no");
         failure.initCause(new CertificateException("PKIX", cause));
 
@@ -51,7 +51,7 @@ class CertificateFlawTest {
     }
 
     @Test
-    void shouldBlameNoCertificateWhereNobodyAnswers() {
+    void shouldReportNoCertificateProblemIfNoServerResponds() {
         assertThat(CertificateFlaw.words(new ConnectException("refused"))).isNull();
     }
 }

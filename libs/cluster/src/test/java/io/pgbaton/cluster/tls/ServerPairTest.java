@@ -12,7 +12,7 @@ class ServerPairTest {
     private @TempDir Path folder;
 
     @Test
-    void shouldTakeACertificateWithItsKeyAndNoOther() throws Exception {
+    void shouldAcceptACertificateOnlyWithItsOwnKey() throws Exception {
         // Given
         NewCertificate own = new NewCertificate(folder, "own");
         Path certificate = own.certificate();

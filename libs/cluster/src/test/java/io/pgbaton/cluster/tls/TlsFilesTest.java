@@ -21,7 +21,7 @@ class TlsFilesTest {
     private @TempDir Path folder;
 
     @Test
-    void shouldNameAnAuthorityThatIsMissing() {
+    void shouldReportAMissingCaFile() {
         Path missing = folder.resolve("ca.crt");
 
         assertThatExceptionOfType(UnusablePem.class)
@@ -30,7 +30,7 @@ class TlsFilesTest {
     }
 
     @Test
-    void shouldNameAnAuthorityThatIsNoCertificate() throws IOException {
+    void shouldReportACaFileThatIsNotACertificate() throws IOException {
         Path other = Files.writeString(folder.resolve("ca.crt"), "password\n");
 
         assertThatExceptionOfType(UnusablePem.class)
@@ -43,7 +43,7 @@ class TlsFilesTest {
      * added to Java's.
      */
     @Test
-    void shouldTrustTheSystemsAuthoritiesWhereNoneIsNamed() throws Exception {
+    void shouldTrustTheSystemCasIfNoCaIsConfigured() throws Exception {
         // Given
         Path own = new NewCertificate(folder, "own").certificate();
         Path other = new NewCertificate(folder, "other").certificate();
@@ -74,7 +74,7 @@ class TlsFilesTest {
     }
 
     @Test
-    void shouldSayHowToConvertAKeyWithTraditionalEncryption() throws IOException {
+    void shouldExplainHowToConvertAKeyWithTraditionalEncryption() throws IOException {
         Path key =
                 Files.writeString(
                         folder.resolve("old.key"),

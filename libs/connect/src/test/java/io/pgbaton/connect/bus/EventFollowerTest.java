@@ -44,7 +44,7 @@ class EventFollowerTest {
     }
 
     @Test
-    void shouldFollowFromTheEndAndPassOverWhatIsNoEvent() {
+    void shouldFollowFromTheEndAndSkipRecordsThatAreNotEvents() {
         // Given
         follow();
 
@@ -59,7 +59,7 @@ class EventFollowerTest {
     }
 
     @Test
-    void shouldGoOnWhereItStoodWithANewConsumer() {
+    void shouldResumeAtItsPositionWithANewConsumer() {
         // Given
         follow();
         receiveEvent(10, "n1");

@@ -63,7 +63,7 @@ class EventPublisherTest {
     }
 
     @Test
-    void shouldSendAgainWhatKafkaDidNotTakeInTime() {
+    void shouldResendEventsThatKafkaDidNotAcceptInTime() {
         // Given
         publisher.publish(event("n1"));
         await().until(() -> failNext(new TimeoutException("expired")));
@@ -94,7 +94,7 @@ class EventPublisherTest {
     }
 
     @Test
-    void shouldGiveUpAnEventThatKafkaWillNeverTake() {
+    void shouldDropAnEventThatKafkaWillNeverAccept() {
         // Given
         publisher.publish(event("n1"));
 

@@ -21,14 +21,14 @@ class KafkaSettingsTest {
                             "sasl.jaas.config", "secret"));
 
     @Test
-    void shouldPassOnHowToGetIn() {
+    void shouldPassOnTheAuthenticationSettings() {
         assertThat(KafkaSettings.producer(BROKERS)).containsEntry("security.protocol", "SASL_SSL");
         assertThat(KafkaSettings.consumer(BROKERS)).containsEntry("security.protocol", "SASL_SSL");
         assertThat(KafkaSettings.admin(BROKERS)).containsEntry("security.protocol", "SASL_SSL");
     }
 
     @Test
-    void shouldKeepWhatEventsRestOn() {
+    void shouldKeepTheSettingsThatEventDeliveryDependsOn() {
         assertThat(KafkaSettings.producer(BROKERS))
                 .containsEntry("bootstrap.servers", "kafka1:9093")
                 .containsEntry("acks", "all")

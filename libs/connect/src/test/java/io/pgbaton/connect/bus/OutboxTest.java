@@ -19,7 +19,7 @@ class OutboxTest {
     private final Outbox outbox = new Outbox(3);
 
     @Test
-    void shouldSendNewsBeforeObservationsEachInOrder() throws InterruptedException {
+    void shouldSendOtherEventsBeforeObservationsEachInOrder() throws InterruptedException {
         // Given
         outbox.add(observation("o1"));
         outbox.add(news("n1"));
@@ -48,7 +48,7 @@ class OutboxTest {
     }
 
     @Test
-    void shouldDropTheOldestNewsWhenThereIsNothingElse() throws InterruptedException {
+    void shouldDropTheOldestEventWhenNoObservationIsQueued() throws InterruptedException {
         // Given
         outbox.add(news("n1"));
         outbox.add(news("n2"));
@@ -92,7 +92,7 @@ class OutboxTest {
     }
 
     @Test
-    void shouldKeepWhatSaysNothingNewUntilSomethingDoes() throws InterruptedException {
+    void shouldHoldBackUnchangedObservationsUntilSomethingChanges() throws InterruptedException {
         // Given
         outbox.addAtLeisure(observation("o1"), Duration.ofHours(1));
 
@@ -106,7 +106,7 @@ class OutboxTest {
     }
 
     @Test
-    void shouldSendWhatWaitedLongEnoughAndAllThatWaitsWithIt() throws InterruptedException {
+    void shouldSendAllHeldEventsOnceOneHasWaitedLongEnough() throws InterruptedException {
         // Given
         outbox.addAtLeisure(observation("o1"), Duration.ofMillis(1));
         outbox.addAtLeisure(observation("o2"), Duration.ofHours(1));
@@ -121,7 +121,7 @@ class OutboxTest {
     }
 
     @Test
-    void shouldSendTheNewestOfWhatWaitsOnly() throws InterruptedException {
+    void shouldSendOnlyTheNewestOfTheHeldEvents() throws InterruptedException {
         // Given
         Envelope older = observation("o1");
         Envelope newer = observation("o1");

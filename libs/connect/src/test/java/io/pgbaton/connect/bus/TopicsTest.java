@@ -44,7 +44,7 @@ class TopicsTest {
         "ALERTS, STATIC_BROKER_CONFIG, -1, false",
         "ALERTS, STATIC_BROKER_CONFIG, 31536000000, false"
     })
-    void shouldReplaceABrokersDefaultButNoChoiceAndNoLongerHistory(
+    void shouldReplaceADefaultRetentionButNotAnExplicitOrLongerOne(
             Topic topic, ConfigSource source, String retention, boolean replaced) {
         // Given
         ConfigEntry entry =
@@ -84,12 +84,12 @@ class TopicsTest {
     }
 
     @Test
-    void shouldSayWhenThereIsNoBroker() {
+    void shouldReportWhenThereIsNoBroker() {
         assertThat(topics.ensure()).isInstanceOf(Topics.State.Unreachable.class);
     }
 
     @Test
-    void shouldNameATimeoutThatIsNoNumber() {
+    void shouldReportANonNumericTimeout() {
         assertThat(
                         new Topics(new Brokers("127.0.0.1:1", Map.of("request.timeout.ms", "5s")))
                                 .ensure())

@@ -34,7 +34,7 @@ class CallFailedTest {
                 "RESOURCE_EXHAUSTED, grpc: received message too large, true, false, false, false",
                 "UNKNOWN, -, true, false, false, false",
             })
-    void shouldTellWhatIsSure(
+    void shouldClassifyWhetherTheOutcomeIsCertain(
             Status.Code code,
             @Nullable String description,
             boolean sent,

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class EtcdConditionsTest {
 
     @Test
-    void shouldKnowAlarmsAmongWhatIsWrong() {
+    void shouldRecognizeAlarmsAmongTheReportedErrors() {
         // Given
         UnknownFieldSet.Field errors =
                 UnknownFieldSet.Field.newBuilder()

@@ -31,7 +31,7 @@ class EtcdMembersTest {
     }
 
     @Test
-    void shouldAskTheOneThatAnsweredLastFirst() {
+    void shouldStartWithTheMemberThatRespondedMostRecently() {
         // Given
         members.ask("x", BUDGET, this::answer);
 
@@ -44,7 +44,7 @@ class EtcdMembersTest {
     }
 
     @Test
-    void shouldAskTheNextWhenOneIsSilent() {
+    void shouldTryTheNextMemberWhenOneDoesNotRespond() {
         // When
         EtcdMember answered =
                 members.ask(
@@ -64,7 +64,7 @@ class EtcdMembersTest {
 
     @Test
     @Timeout(60)
-    void shouldAskTheNextAtOnceWhenOneFails() {
+    void shouldTryTheNextMemberImmediatelyWhenOneFails() {
         // Given
         Duration never = Duration.ofHours(1);
         EtcdMembers unhedged =
@@ -79,7 +79,7 @@ class EtcdMembersTest {
     }
 
     @Test
-    void shouldAskAllAgainUntilTheBudgetIsSpent() {
+    void shouldRetryAllMembersUntilTheTimeBudgetIsSpent() {
         assertThatThrownBy(() -> members.ask("get x", BUDGET, this::fail))
                 .isInstanceOf(StoreUnavailable.class)
                 .hasMessageContaining("get x");
@@ -87,14 +87,14 @@ class EtcdMembersTest {
     }
 
     @Test
-    void shouldAskOneThatHasFailedForLongLessOften() {
+    void shouldTryAPersistentlyFailingMemberLessOften() {
         assertThat(members.pause(Duration.ZERO)).isEqualTo(timings.pause());
         assertThat(members.pause(Duration.ofSeconds(1))).isEqualTo(Duration.ofMillis(50));
         assertThat(members.pause(Duration.ofHours(1))).isEqualTo(Duration.ofMillis(200));
     }
 
     @Test
-    void shouldNotAskAgainWhatEtcdRefused() {
+    void shouldNotRetryARequestThatEtcdRefused() {
         assertThatThrownBy(
                         () ->
                                 members.ask(

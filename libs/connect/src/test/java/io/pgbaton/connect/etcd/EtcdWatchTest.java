@@ -46,7 +46,7 @@ class EtcdWatchTest {
     }
 
     @Test
-    void shouldTellEachRevisionOnceWhoeverIsFirst() {
+    void shouldDeliverEachRevisionOnceWhicheverMemberSendsItFirst() {
         // When
         receive(put("/p/a", 10));
         receive(put("/p/a", 10));
@@ -60,7 +60,7 @@ class EtcdWatchTest {
     }
 
     @Test
-    void shouldTellAllOfARevision() {
+    void shouldDeliverAllEventsOfARevision() {
         // When
         receive(put("/p/a", 10), put("/p/b", 10), delete("/p/c", 10));
         receive(put("/p/a", 10), put("/p/b", 10), delete("/p/c", 10));
@@ -71,7 +71,7 @@ class EtcdWatchTest {
     }
 
     @Test
-    void shouldGoOnAfterCompactionAndSaySo() {
+    void shouldContinueAfterCompactionAndReportIt() {
         // When
         watch.received(WatchResponse.newBuilder().setCanceled(true).setCompactRevision(20).build());
         receive(put("/p/a", 15));
@@ -83,7 +83,7 @@ class EtcdWatchTest {
     }
 
     @Test
-    void shouldNotBeginAnewWhenAnotherMemberToldWhatWasCompacted() {
+    void shouldNotRestartIfAnotherMemberDeliveredTheCompactedRevisions() {
         // When
         receive(put("/p/a", 25));
         watch.received(WatchResponse.newBuilder().setCanceled(true).setCompactRevision(20).build());
@@ -107,7 +107,7 @@ class EtcdWatchTest {
     }
 
     @Test
-    void shouldNotTakeTheAnswerToItsOpeningForProgress() {
+    void shouldNotTreatTheWatchCreationResponseAsProgress() {
         // When
         watch.received(
                 WatchResponse.newBuilder()
@@ -125,7 +125,7 @@ class EtcdWatchTest {
      * which.
      */
     @Test
-    void shouldHaveItsConsumerListWhenAMemberIsBehind() {
+    void shouldMakeItsConsumerListTheKeysWhenAMemberIsBehind() {
         // Given
         receive(put("/p/a", 12));
 

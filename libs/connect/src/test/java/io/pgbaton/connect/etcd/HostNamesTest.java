@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class HostNamesTest {
 
     @Test
-    void shouldLeadToTheMemberOfThatName() throws IOException {
+    void shouldConnectToTheMemberWithThatHostName() throws IOException {
         // Given
         try (ServerSocket member = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
                 EtcdStore store =

@@ -31,7 +31,7 @@ class BoundedHttpTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "BABBLES")
-    void shouldEndAnAnswerThatDoesNotEnd(Manner manner) throws Exception {
+    void shouldAbortAnEndlessResponse(Manner manner) throws Exception {
         try (RudeServer server = new RudeServer(manner)) {
             // When
             Throwable failure = ask(server.address(), Duration.ofMillis(300));
@@ -43,7 +43,7 @@ class BoundedHttpTest {
     }
 
     @Test
-    void shouldTakeInNoMoreThanItsLimit() throws Exception {
+    void shouldReadNoMoreThanItsLimit() throws Exception {
         try (RudeServer server = new RudeServer(Manner.BABBLES)) {
             // When
             Throwable failure = ask(server.address(), LONG);

@@ -41,7 +41,7 @@ class ServiceClientTest {
     }
 
     @Test
-    void shouldShowItsToken() throws IOException {
+    void shouldSendItsToken() throws IOException {
         String address = serve(HttpServer.create());
 
         assertThat(ask(address, null, token("sesame"))).isEqualTo("{}");
@@ -53,7 +53,7 @@ class ServiceClientTest {
     }
 
     @Test
-    void shouldSpeakHttpsToWhomItsAuthorityHasSigned() throws Exception {
+    void shouldUseHttpsWithAServerSignedByItsCa() throws Exception {
         // Given
         NewCertificate own = new NewCertificate(folder, "own");
         Path other = new NewCertificate(folder, "other").certificate();
@@ -66,7 +66,7 @@ class ServiceClientTest {
     }
 
     @Test
-    void shouldSayThatNoTlsIsSpoken() throws IOException {
+    void shouldReportThatTheServerDoesNotUseTls() throws IOException {
         String address = serve(HttpServer.create());
 
         assertThat(refusal("https://" + address, null, null))
@@ -74,7 +74,7 @@ class ServiceClientTest {
     }
 
     @Test
-    void shouldSayThatAnAnswerHasNoEnd() throws IOException {
+    void shouldReportAnEndlessResponse() throws IOException {
         try (RudeServer other = new RudeServer(RudeServer.Manner.BABBLES)) {
             assertThat(refusal(other.address(), null, null))
                     .isEqualTo(

@@ -27,7 +27,7 @@ class TokenTest {
     }
 
     @Test
-    void shouldTakeTheNewTokenSoonAndReadNoFileInBetween() throws IOException {
+    void shouldPickUpANewTokenSoonWithoutReadingTheFileInBetween() throws IOException {
         // Given
         Token token = new Token(file, nanos::get);
         Files.writeString(file, "second\n");
@@ -43,7 +43,7 @@ class TokenTest {
     }
 
     @Test
-    void shouldKeepTheOldTokenWhileTheFileIsAway() throws IOException {
+    void shouldKeepTheOldTokenWhileTheFileIsMissing() throws IOException {
         // Given
         Token token = new Token(file, nanos::get);
         Files.delete(file);
@@ -56,7 +56,7 @@ class TokenTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWithTheFile() throws IOException {
+    void shouldReportWhatIsWrongWithTheFile() throws IOException {
         Path missing = folder.resolve("missing");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Token(missing))

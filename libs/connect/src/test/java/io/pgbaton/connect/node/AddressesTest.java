@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class AddressesTest {
 
     @Test
-    void shouldKnowAnAddressInEachForm() {
+    void shouldRecognizeAnAddressInEachNotation() {
         assertThat(new Addresses().meet("fd00::1", "fd00:0:0::1")).isTrue();
     }
 }

@@ -90,7 +90,7 @@ class ConnectionOptionsTest {
     }
 
     @Test
-    void shouldKeepTheOptionsFromTheServicesOfTheFirstRelease() {
+    void shouldHideTheOptionsFromFirstReleaseServices() {
         // Given
         String yaml = with(CONTROL, "sslmode: require");
 

@@ -72,7 +72,7 @@ class ControlSessionChangeTest {
     }
 
     @Test
-    void shouldReadAFileSettingAsTheLastEntryHasIt() throws Exception {
+    void shouldReadAFileSettingFromItsLastEntry() throws Exception {
         // Given
         ControlSession control = fixture.open();
         fixture.log.clear();

@@ -17,7 +17,7 @@ class ControlSessionPromiseTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"5_43", "6_1", "6_42"})
-    void shouldRefuseANodeThatPromisedItselfHigher(String higher) {
+    void shouldRefuseANodeWithAHigherPromise(String higher) {
         // Given
         fixture.promised = ScriptedSession.rows(higher);
 
@@ -34,7 +34,7 @@ class ControlSessionPromiseTest {
 
     /** An outdated decider must not terminate the session of a newer one. */
     @Test
-    void shouldTerminateNobodyOnANodeThatPromisedItselfHigher() {
+    void shouldTerminateNoSessionOnANodeWithAHigherPromise() {
         // Given
         fixture.promised = ScriptedSession.rows("6_1");
 
@@ -57,7 +57,7 @@ class ControlSessionPromiseTest {
 
     @ParameterizedTest
     @CsvSource({"5_42", "5_41", "4_99", "''"})
-    void shouldServeANodeThatPromisedNothingHigher(String lower) throws Exception {
+    void shouldAcceptANodeWithoutAHigherPromise(String lower) throws Exception {
         // Given
         fixture.promised = ScriptedSession.rows(lower);
 
@@ -69,7 +69,7 @@ class ControlSessionPromiseTest {
     }
 
     @Test
-    void shouldAbortOnAPromiseThatIsNone() {
+    void shouldAbortOnAMalformedPromise() {
         // Given
         fixture.promised = ScriptedSession.rows("garbage");
 
@@ -96,7 +96,7 @@ class ControlSessionPromiseTest {
     }
 
     @Test
-    void shouldNotRewriteAPromiseThatStands() throws Exception {
+    void shouldNotRewriteAPromiseThatIsAlreadyStored() throws Exception {
         // Given
         fixture.promised = ScriptedSession.rows("5_42");
         ControlSession control = fixture.open();
@@ -110,7 +110,7 @@ class ControlSessionPromiseTest {
     }
 
     @Test
-    void shouldLeaveWhoeverHasTheLockAloneWhereItCanWait() throws Exception {
+    void shouldLeaveTheLockHolderAloneWhenOpeningOnlyIfFree() throws Exception {
         // Given
         fixture.lock.add("f");
 
@@ -125,7 +125,7 @@ class ControlSessionPromiseTest {
 
     /** The rewrite tests that the file is writable, and must leave the promise unchanged. */
     @Test
-    void I12_shouldWriteAPromiseAsItStands() throws Exception {
+    void I12_shouldRewriteAPromiseUnchanged() throws Exception {
         // Given
         fixture.promised = ScriptedSession.rows("5_41");
 

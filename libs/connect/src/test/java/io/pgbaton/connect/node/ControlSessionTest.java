@@ -16,7 +16,7 @@ class ControlSessionTest {
     private final ControlSessionFixture fixture = new ControlSessionFixture();
 
     @Test
-    void shouldLookTerminateOthersLockAndLookAgain() throws Exception {
+    void shouldCheckTerminateOthersLockAndCheckAgain() throws Exception {
         // When
         ControlSession control = fixture.open();
 
@@ -38,7 +38,7 @@ class ControlSessionTest {
     }
 
     @Test
-    void shouldDialThePostgresDatabaseUnderTheNameThatASuccessorLooksFor() {
+    void shouldConnectToDatabasePostgresWithTheNameThatASuccessorSearchesFor() {
         // When
         Login login = ControlSession.login(new Role("pgbaton", Path.of("/secret")));
 
@@ -75,7 +75,7 @@ class ControlSessionTest {
      * unnoticed.
      */
     @Test
-    void shouldTakeTheLockOnlyWhereThereWasNobodyToTerminate() throws Exception {
+    void shouldTakeTheLockOnlyIfThereWasNoSessionToTerminate() throws Exception {
         // When
         fixture.open();
 
@@ -105,7 +105,7 @@ class ControlSessionTest {
     }
 
     @Test
-    void shouldGiveUpOnOthersThatDoNotEnd() {
+    void shouldAbortIfOtherSessionsDoNotTerminate() {
         // Given
         for (int i = 0; i < 1000; i++) {
             fixture.lock.add("f");

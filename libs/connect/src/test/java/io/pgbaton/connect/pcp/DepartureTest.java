@@ -30,7 +30,7 @@ class DepartureTest {
         // does not respond.
         "600, , true, false, false"
     })
-    void shouldTellAPersonsDoingFromPgpoolsOwn(
+    void shouldDistinguishAManualDetachFromPgpoolsOwn(
             int at, Integer failed, boolean rash, boolean streams, boolean byPerson) {
         // Given
         LocalDateTime check = failed == null ? null : LED.plusSeconds(failed);

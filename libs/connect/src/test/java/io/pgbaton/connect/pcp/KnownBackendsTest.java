@@ -41,7 +41,7 @@ class KnownBackendsTest {
         "virtual.example, 5432, '', ",
         "10.0.0.9, 5432, server0, "
     })
-    void shouldKnowANodeByWhateverNameItHasThere(
+    void shouldRecognizeANodeByWhateverNamePgpoolUses(
             String host, int port, String application, String node) {
         // When
         KnownBackends known = known(new Backend(4, host, port, application, true));
@@ -52,7 +52,7 @@ class KnownBackendsTest {
     }
 
     @Test
-    void shouldHaveNothingToSayOfAllNodesInAnyOrder() {
+    void shouldReportNothingIfAllNodesAreListedInAnyOrder() {
         // When
         KnownBackends known =
                 known(backend(5, "10.0.0.3"), backend(2, "10.0.0.1"), backend(7, "10.0.0.2"));

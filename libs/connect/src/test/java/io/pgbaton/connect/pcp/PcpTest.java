@@ -46,7 +46,7 @@ class PcpTest {
     }
 
     @Test
-    void shouldReadWhomItWritesToAndCountTheNodesThatPgpoolConfLeavesOut() throws Exception {
+    void shouldReadThePrimaryAndCountTheNodesThatPgpoolConfOmits() throws Exception {
         // Given
         server.loggedIn(
                 together(
@@ -68,7 +68,7 @@ class PcpTest {
     }
 
     @Test
-    void shouldTellHowItCameNotToUseANode() throws Exception {
+    void shouldReportWhyPgpoolDoesNotUseANode() throws Exception {
         // Given
         server.loggedIn(
                 checks("up", "primary", "2026-12-22 10:00:00", ""),
@@ -97,7 +97,7 @@ class PcpTest {
     }
 
     @Test
-    void shouldLogInWithWhatPcpConfHoldsOfThePasswordAndGiveOrdersByNumber() throws Exception {
+    void shouldLogInWithThePasswordHashAndSendCommandsByNodeNumber() throws Exception {
         // Given
         server.loggedIn(texts('d', "CommandComplete"), texts('c', "CommandComplete"));
 
@@ -115,7 +115,7 @@ class PcpTest {
 
     @ParameterizedTest
     @CsvSource({"STANDBY, LEADER, true", "LEADER, STANDBY, false", "JOINING, STANDBY, false"})
-    void shouldTellByItsOwnStateWhetherItFollowsAnother(String own, String other, boolean expected)
+    void shouldDetermineFromPgpoolsOwnStateWhetherItFollowsAnother(String own, String other, boolean expected)
             throws Exception {
         // Given
         String members =
@@ -136,7 +136,7 @@ class PcpTest {
     }
 
     @Test
-    void shouldSayWhatToWriteWhereThePasswordIsNotTaken() {
+    void shouldExplainWhatToConfigureIfThePasswordIsRejected() {
         // Given
         server.answering(
                 frame('m', new byte[] {1, 2, 3, 4}),
@@ -152,7 +152,7 @@ class PcpTest {
 
     @ParameterizedTest
     @MethodSource("hostile")
-    void shouldEndAConversationWithWhatIsNoPgpool(byte[] answer, PcpFailure.Kind kind) {
+    void shouldDisconnectFromAServerThatIsNotPgpool(byte[] answer, PcpFailure.Kind kind) {
         // Given
         server.loggedIn(answer);
 
@@ -185,7 +185,7 @@ class PcpTest {
      * forever.
      */
     @Test
-    void shouldEndWhenItsTimeIsOverWhateverStillComes() {
+    void shouldTimeOutEvenIfDataKeepsArriving() {
         // Given: only notices instead of a response, and a connection that stays open
         byte[] notice = texts('N', "Mwait");
         server.loggedIn(together(notice, notice, notice), new byte[0]);
@@ -198,7 +198,7 @@ class PcpTest {
     }
 
     @Test
-    void shouldSayWhatToLookAtWhereNobodyListens() throws IOException {
+    void shouldExplainWhatToCheckIfNothingIsListening() throws IOException {
         // Given
         server.close();
 

@@ -25,7 +25,7 @@ class PgpoolSettingsTest {
                     "backend_port1", "5433");
 
     @Test
-    void shouldTellTheNodesInItsOrder() {
+    void shouldListTheNodesInPgpoolsOrder() {
         // When
         PgpoolSettings settings = new PgpoolSettings(WELL);
 
@@ -39,7 +39,7 @@ class PgpoolSettingsTest {
     }
 
     @Test
-    void shouldTellTheNodesWhateverNumbersTheyHave() {
+    void shouldListTheNodesRegardlessOfTheirNumbers() {
         // Given
         Map<String, String> values = new HashMap<>();
         for (int id : List.of(10, 3, 1)) {
@@ -66,7 +66,7 @@ class PgpoolSettingsTest {
         "backend_clustering_mode, 3, set backend_clustering_mode",
         "backend_flag0, ALWAYS_PRIMARY|ALLOW_TO_FAILOVER, remove ALWAYS_PRIMARY from backend_flag0"
     })
-    void shouldNotBeLedWhereThatDoesHarm(String name, String value, String cure) {
+    void shouldNotBeManagedIfThatWouldBeHarmful(String name, String value, String cure) {
         assertThat(with(name, value).obstacle().orElseThrow()).contains(cure);
     }
 
@@ -82,7 +82,7 @@ class PgpoolSettingsTest {
 
     @ParameterizedTest
     @CsvSource({"failover_command, /etc/failover.sh", "failover_on_backend_error, 1"})
-    void shouldAdviseAgainstPrimariesOfItsOwn(String name, String value) {
+    void shouldAdviseAgainstSettingsThatLetPgpoolChooseAPrimary(String name, String value) {
         assertThat(with(name, value).advice())
                 .singleElement()
                 .asString()
@@ -94,7 +94,7 @@ class PgpoolSettingsTest {
      * failed.
      */
     @Test
-    void shouldGiveNodesUpWithoutAFailedCheckWhereItHasAWatchdog() {
+    void shouldExpectDetachesWithoutAFailedCheckIfTheWatchdogIsOn() {
         assertThat(with("use_watchdog", "1").watchdog()).isTrue();
         assertThat(with("use_watchdog", "1").rash()).isTrue();
         assertThat(with("use_watchdog", "0").watchdog()).isFalse();

@@ -24,7 +24,7 @@ class PgpoolVersionTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"4.6.7 (chirikoboshi)", "4.5.12", "4.7.2", "4.8.0", "5.0", "", "master"})
-    void shouldBeSilentOfAnyOther(String version) {
+    void shouldReportNothingForOtherVersions(String version) {
         assertThat(PgpoolVersion.advice(version)).isEmpty();
     }
 }

@@ -50,7 +50,7 @@ class PgDialerTest {
     }
 
     @Test
-    void shouldTellThatThePasswordFileIsOpenToTheWorld() throws IOException {
+    void shouldReportAWorldReadablePasswordFile() throws IOException {
         // Given
         Path file = Files.writeString(folder.resolve("control"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
@@ -67,7 +67,7 @@ class PgDialerTest {
     }
 
     @Test
-    void shouldTellThatThePasswordFileIsMissing() {
+    void shouldReportAMissingPasswordFile() {
         // Given
         Path file = folder.resolve("none");
 
@@ -87,7 +87,7 @@ class PgDialerTest {
      * clients.
      */
     @Test
-    void shouldGoOnWithTheLoginThatAServerHasNotFinished() throws IOException {
+    void shouldReuseALoginThatIsStillInProgress() throws IOException {
         // Given
         Path file = Files.writeString(folder.resolve("monitor"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
@@ -113,7 +113,7 @@ class PgDialerTest {
 
     /** Without a limit, the rows of an endless result would use up all memory. */
     @Test
-    void shouldEndASessionWhoseAnswerDoesNotEnd() throws Exception {
+    void shouldCloseASessionWithAnEndlessResult() throws Exception {
         // Given
         Path file = Files.writeString(folder.resolve("monitor"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
@@ -166,7 +166,7 @@ class PgDialerTest {
 
     /** An impostor at a failed node's address could ask for the password in clear text. */
     @Test
-    void shouldGiveNoPasswordInClearTextWhereAnotherProofWasAskedForBefore() throws IOException {
+    void shouldSendNoClearTextPasswordIfTheServerUsedAnotherMethodBefore() throws IOException {
         // Given
         Path file = Files.writeString(folder.resolve("control"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
@@ -196,7 +196,7 @@ class PgDialerTest {
 
     /** Such a server has {@code password}, {@code ldap} or {@code pam} in its pg_hba.conf. */
     @Test
-    void shouldLogInWhereAServerHasAlwaysAskedInClearText() throws IOException {
+    void shouldLogInIfTheServerHasAlwaysRequestedAClearTextPassword() throws IOException {
         // Given
         Path file = Files.writeString(folder.resolve("control"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));

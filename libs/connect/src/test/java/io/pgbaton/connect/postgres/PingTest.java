@@ -47,7 +47,7 @@ class PingTest {
 
     @ParameterizedTest
     @ValueSource(chars = {'G', 'N'})
-    void shouldAskForEncryptionAndHangUpOnTheAnswer(char answer) throws NodeException {
+    void shouldRequestEncryptionAndDisconnectOnTheResponse(char answer) throws NodeException {
         // Given
         CompletableFuture<byte[]> heard = answering(answer);
 
@@ -64,7 +64,7 @@ class PingTest {
      */
     @ParameterizedTest
     @CsvSource({"E, REJECTED", "'', BROKEN"})
-    void shouldFailWhereNoBackendAnswers(String answer, NodeException.Kind kind) {
+    void shouldFailIfNoBackendResponds(String answer, NodeException.Kind kind) {
         // Given
         CompletableFuture<byte[]> heard = answering(answer.isEmpty() ? 0 : answer.charAt(0));
 
@@ -74,7 +74,7 @@ class PingTest {
     }
 
     @Test
-    void shouldFailWhereNobodyListens() throws IOException {
+    void shouldFailIfNothingIsListening() throws IOException {
         // Given
         server.close();
 
@@ -84,7 +84,7 @@ class PingTest {
 
     /** The kernel accepts the connection, but the postmaster is frozen. */
     @Test
-    void shouldNotWaitForLongerThanItMay() {
+    void shouldNotWaitLongerThanTheTimeout() {
         assertFails(NodeException.Kind.SILENT, Duration.ofMillis(50));
     }
 

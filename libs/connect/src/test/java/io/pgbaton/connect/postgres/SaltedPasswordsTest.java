@@ -65,7 +65,7 @@ class SaltedPasswordsTest {
     }
 
     @Test
-    void shouldStandBeforeTheJdkOnceRemembered() throws GeneralSecurityException {
+    void shouldTakePrecedenceOverTheJdkProviderOnceInstalled() throws GeneralSecurityException {
         // When
         SaltedPasswords.remember();
         SaltedPasswords.remember();

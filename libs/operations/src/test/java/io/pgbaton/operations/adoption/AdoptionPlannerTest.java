@@ -50,7 +50,7 @@ class AdoptionPlannerTest {
     }
 
     @Test
-    void shouldTakeWhicheverNodeTakesWrites() {
+    void shouldAdoptWhicheverNodeIsWritableAsThePrimary() {
         // Given
         survey.facts.put("pg1", new Facts("pg1").follows("10.0.0.2:5432"));
         survey.facts.put("pg2", new Facts("pg2"));
@@ -66,7 +66,7 @@ class AdoptionPlannerTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 1", "2, 2", "3, 2"})
-    void shouldAskForAsManyStandbysAsDeclaredWithinReason(int declared, int n) {
+    void shouldRequireTheDeclaredNumberOfStandbysWithinLimits(int declared, int n) {
         // When
         AdoptionPlan plan = survey.plan(declared);
 
@@ -87,7 +87,7 @@ class AdoptionPlannerTest {
     }
 
     @Test
-    void shouldTakeAClusterThatPromisedItselfToItsFirstEpoch() {
+    void shouldAcceptAClusterWithPromisesForItsFirstEpoch() {
         // Given
         survey.change("pg2", f -> f.promised(new Promise(Epoch.FIRST, 99)));
 
@@ -99,7 +99,7 @@ class AdoptionPlannerTest {
     }
 
     @Test
-    void shouldTakeTheOldestServerThatWillDo() {
+    void shouldAcceptTheOldestSupportedServerVersion() {
         // Given
         survey.change("pg2", f -> f.version(170005));
 
@@ -111,7 +111,7 @@ class AdoptionPlannerTest {
     }
 
     @Test
-    void shouldNotMindAReadOnlyStandby() {
+    void shouldAcceptAReadOnlyStandby() {
         // Given
         survey.change("pg2", Facts::asReadOnly);
 

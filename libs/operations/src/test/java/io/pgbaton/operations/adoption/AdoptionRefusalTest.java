@@ -36,7 +36,7 @@ class AdoptionRefusalTest {
     }
 
     @Test
-    void shouldRefuseTwoNodesThatTakeWrites() {
+    void shouldRefuseTwoWritableNodes() {
         // Given
         survey.facts.put("pg2", new Facts("pg2"));
 
@@ -100,7 +100,7 @@ class AdoptionRefusalTest {
     }
 
     @Test
-    void shouldRefuseANodeThatNobodyRead() {
+    void shouldRefuseANodeThatWasNotRead() {
         // Given
         survey.facts.remove("pg3");
 
@@ -113,7 +113,7 @@ class AdoptionRefusalTest {
     }
 
     @Test
-    void shouldRefuseAStandbyThatStreamsFromNowhere() {
+    void shouldRefuseAStandbyWithoutAnUpstream() {
         // Given
         survey.change("pg3", f -> f.follows(null));
 
@@ -126,7 +126,7 @@ class AdoptionRefusalTest {
 
     /** The standby uses the primary's host name, while the cluster file has its IP address. */
     @Test
-    void shouldTakeAStandbyThatCallsThePrimaryOtherwise() {
+    void shouldAcceptAStandbyThatUsesAnotherAddressForThePrimary() {
         // Given
         survey.change("pg1", f -> f.followedFrom("10.0.0.3"));
         survey.change("pg3", f -> f.follows("db1.example:5432").at("10.0.0.3"));
@@ -208,7 +208,7 @@ class AdoptionRefusalTest {
     }
 
     @Test
-    void shouldRefuseANodeOfAnotherLife() {
+    void shouldRefuseANodeWithAPromiseForALaterEpoch() {
         // Given
         survey.change("pg2", f -> f.promised(new Promise(new Epoch(2), 1)));
 
@@ -238,7 +238,7 @@ class AdoptionRefusalTest {
     }
 
     @Test
-    void shouldTellAllThatSpeaksAgainstIt() {
+    void shouldReportAllReasonsForTheRefusal() {
         // Given
         survey.change("pg1", f -> f.version(160000));
         survey.change("pg2", f -> f.follows(null));

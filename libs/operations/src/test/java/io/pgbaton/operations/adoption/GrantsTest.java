@@ -31,7 +31,7 @@ class GrantsTest {
     }
 
     @Test
-    void shouldTellEachPrivilegeByItself() {
+    void shouldListEachPrivilegeSeparately() {
         // When
         List<String> statements = Grants.of(ROLES).stream().map(Grants.Grant::statement).toList();
 
@@ -56,7 +56,7 @@ class GrantsTest {
     }
 
     @Test
-    void shouldNotMissTheSettingsWhereAnOlderScriptWasRun() {
+    void shouldNotRequireSettingsThatAnOlderScriptOmitted() {
         // When
         List<Grants.Grant> grants = Grants.of(ROLES);
 
@@ -80,7 +80,7 @@ class GrantsTest {
     }
 
     @Test
-    void shouldAskWhetherTheRoleHasIt() {
+    void shouldQueryWhetherTheRoleHasThePrivilege() {
         // When
         List<Grants.Grant> grants = Grants.of(ROLES);
 

@@ -38,7 +38,7 @@ class LostEpochsTest {
     }
 
     @Test
-    void shouldGoOnAboveTheHighestEpochOfAnyNode() {
+    void shouldContinueAboveTheHighestEpochOfAnyNode() {
         // Given
         node("pg3").promised(new Promise(new Epoch(5), 1));
 
@@ -52,7 +52,7 @@ class LostEpochsTest {
     }
 
     @Test
-    void shouldGoOnAboveWhatEtcdHas() {
+    void shouldContinueAboveTheEpochInEtcd() {
         // When
         AdoptionPlan plan = plan(new Epoch(9));
 
@@ -62,7 +62,7 @@ class LostEpochsTest {
 
     /** The recovery that revoked the standby was lost with etcd's data. */
     @Test
-    void shouldTakeAStandbyThatFollowsNobody() {
+    void shouldAcceptAStandbyWithoutAnUpstream() {
         // Given
         node("pg3").follows(null);
 
@@ -74,7 +74,7 @@ class LostEpochsTest {
     }
 
     @Test
-    void shouldLeaveAnOldPrimaryAsideThatTakesWrites() {
+    void shouldExcludeAnOldPrimaryThatIsStillWritable() {
         // Given
         facts.put("pg1", new Facts("pg1").promised(new Promise(Epoch.FIRST, 7)));
         markers.put("pg1", FIRST);
@@ -100,7 +100,7 @@ class LostEpochsTest {
 
     /** The primary of epoch 2 may have acknowledged commits that the old primary lacks. */
     @Test
-    void shouldRefuseAnOldPrimaryWhoseSuccessorIsAway() {
+    void shouldRefuseAnOldPrimaryWhoseSuccessorIsUnreachable() {
         // Given
         facts.put("pg1", new Facts("pg1"));
         markers.put("pg1", FIRST);
@@ -125,7 +125,7 @@ class LostEpochsTest {
     }
 
     @Test
-    void shouldRefuseWhereANodeThatIsNotDeclaredMayHaveLedSince() {
+    void shouldRefuseIfAnUndeclaredNodeMayHaveBeenPrimarySince() {
         // Given
         named = Set.of("pg3", "pg4");
         node("pg3").promised(new Promise(new Epoch(3), 490));
@@ -136,7 +136,7 @@ class LostEpochsTest {
     }
 
     @Test
-    void shouldGoOnWithoutANodeThatCannotHaveLedSince() {
+    void shouldContinueWithoutANodeThatCannotHaveBeenPrimarySince() {
         // Given
         named = Set.of("pg3", "pg4");
 

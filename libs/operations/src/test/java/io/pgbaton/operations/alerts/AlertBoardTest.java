@@ -27,7 +27,7 @@ class AlertBoardTest {
     private final AlertBoard board = board();
 
     @Test
-    void shouldStoreWhatStandsAndTellIt() {
+    void shouldStoreAndPublishAFiringAlert() {
         // When
         board.open(alert("warning", "one is missing", NOON));
 
@@ -45,7 +45,7 @@ class AlertBoardTest {
     }
 
     @Test
-    void shouldNotTellAnewWhatAPredecessorHasTold() {
+    void shouldNotRepublishAnAlertThatAPredecessorPublished() {
         // Given
         board.open(alert("warning", "one is missing", NOON));
         await().untilAsserted(() -> assertThat(told).hasSize(1));
@@ -64,7 +64,7 @@ class AlertBoardTest {
     }
 
     @Test
-    void shouldTellAgainWhenItBecomesWorse() {
+    void shouldRepublishAnAlertThatBecomesWorse() {
         // Given
         board.open(alert("warning", "one is missing", NOON));
 
@@ -87,7 +87,7 @@ class AlertBoardTest {
     }
 
     @Test
-    void shouldEndWhatAPredecessorHadOpenedOnceAllIsCalm() {
+    void shouldResolveAPredecessorsAlertOnceItsConditionClears() {
         // Given
         board.open(alert("warning", "one is missing", NOON));
         await().untilAsserted(() -> assertThat(told).hasSize(1));
@@ -106,7 +106,7 @@ class AlertBoardTest {
 
     /** A decider of an earlier release opened the alert without storing it in etcd. */
     @Test
-    void shouldTellTheEndOfWhatTheStoreNeverKnew() {
+    void shouldPublishTheResolutionOfAnAlertThatWasNeverStored() {
         // When
         board.resolve(new AlertResolved("orders", "orders", "degraded", NOON));
 
@@ -115,7 +115,7 @@ class AlertBoardTest {
     }
 
     @Test
-    void shouldLoseNothingWhileTheStoreIsAway() {
+    void shouldLoseNothingWhileEtcdIsDown() {
         // Given
         store.away(true);
         board.open(alert("warning", "one is missing", NOON));
@@ -142,7 +142,7 @@ class AlertBoardTest {
     }
 
     @Test
-    void shouldWriteNothingInTheNameOfADeciderThatIsNoneAnyMore() {
+    void shouldWriteNothingOnBehalfOfAFormerDecider() {
         // Given
         store.put(Key.decider("orders"), new Member("newer", "127.0.0.1:8082", NOON));
         AlertBoard old =

@@ -14,13 +14,13 @@ class StoreTroubleTest {
     private static final StoreMember WELL = member("etcd1:2379", 10, false, false);
 
     @Test
-    void shouldSayNothingOfMembersThatAreWell() {
+    void shouldReportNothingForHealthyMembers() {
         assertThat(StoreTrouble.of(List.of(WELL, member("etcd2:2379", 99, false, false)), NOW))
                 .isEmpty();
     }
 
     @Test
-    void shouldNameTheMemberThatIsFullAndWhatHelps() {
+    void shouldNameTheFullMemberAndTheRemedy() {
         // When
         StandingAlert alert =
                 StoreTrouble.of(List.of(WELL, member("etcd2:2379", 100, true, false)), NOW)
@@ -34,7 +34,7 @@ class StoreTroubleTest {
 
     /** Corruption is worse than a full quota, because etcd then refuses reads too. */
     @Test
-    void shouldTellOfCorruptDataFirst() {
+    void shouldReportCorruptDataFirst() {
         // Given
         List<StoreMember> members =
                 List.of(
@@ -48,7 +48,7 @@ class StoreTroubleTest {
     }
 
     @Test
-    void shouldKnowAMemberThatFillsUp() {
+    void shouldDetectAMemberThatIsFillingUp() {
         assertThat(member("etcd1:2379", 80, false, false).filling()).isTrue();
         assertThat(member("etcd1:2379", 79, false, false).filling()).isFalse();
         assertThat(new StoreMember("etcd1:2379", 80, 0, false, false, false).filling()).isFalse();

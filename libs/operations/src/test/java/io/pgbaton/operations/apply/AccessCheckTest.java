@@ -24,7 +24,7 @@ class AccessCheckTest {
             FILE.replace("user: m,", "user: typo,").replace("10.0.0.9", "10.0.0.99");
 
     @Test
-    void shouldRefuseALoginAndAPoolAddressThatFailWhereTheOldOnesWork() {
+    void shouldRefuseALoginAndAPoolAddressThatFailWhileTheOldOnesWork() {
         // When
         ServerReport report =
                 check(

@@ -53,7 +53,7 @@ class ClusterFileTest {
     }
 
     @Test
-    void shouldStoreWhatNothingSpeaksAgainst() {
+    void shouldStoreAFileThatPassesAllChecks() {
         // Given
         String moved = YAML.replace("127.0.0.13", "127.0.0.14");
 
@@ -87,7 +87,7 @@ class ClusterFileTest {
     }
 
     @Test
-    void shouldNotReplaceWhatSomebodyElseHasStoredMeanwhile() {
+    void shouldNotOverwriteAConcurrentlyStoredFile() {
         // Given
         Admitted ours = admitted(YAML.replace("127.0.0.13", "127.0.0.14"));
         admitted(YAML.replace("127.0.0.13", "127.0.0.15")).store("bob", NOON);

@@ -24,7 +24,7 @@ class NodeSurveyTest {
                     });
 
     @Test
-    void shouldSayThatThePasswordFileIsMissing() {
+    void shouldReportAMissingPasswordFile() {
         // Given
         Path file = folder.resolve("control");
 
@@ -36,7 +36,7 @@ class NodeSurveyTest {
     }
 
     @Test
-    void shouldSayThatTheWorldMayReadThePassword() throws IOException {
+    void shouldReportAWorldReadablePasswordFile() throws IOException {
         // Given
         Path file = Files.writeString(folder.resolve("control"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));

@@ -24,7 +24,7 @@ class SiteChangesTest {
     private final MemoryStore store = new MemoryStore();
 
     @Test
-    void shouldAddASiteAndRememberWhichThisIs() {
+    void shouldAddASiteAndRecordWhichSiteIsLocal() {
         // Given
         adopted(ONE, 7, "pg2", "pg3");
         ((Admitted) check(TWO, "a")).store("ann", NOON);
@@ -47,7 +47,7 @@ class SiteChangesTest {
     }
 
     @Test
-    void I15_shouldRefuseASiteThatDoesNotOwnWhatItHas() {
+    void I15_shouldRefuseASiteThatDoesNotOwnItsCurrentEpochOrNodes() {
         // Given
         adopted(ONE, 1003, "pg2", "pg3");
 
@@ -59,7 +59,7 @@ class SiteChangesTest {
     }
 
     @Test
-    void I3_shouldRefuseToSendAVoterToTheOtherSite() {
+    void I3_shouldRefuseToMoveAVoterToTheOtherSite() {
         // Given
         adopted(ClusterFiles.text(5, "pg%d", "10.0.0.%d", ""), 2, "pg2", "pg4");
 
@@ -68,7 +68,7 @@ class SiteChangesTest {
     }
 
     @Test
-    void I15_shouldRefuseWhatWouldLetTwoDecidersLeadTheSameNodes() {
+    void I15_shouldRefuseChangesThatLetTwoDecidersManageTheSameNodes() {
         // Given
         adopted(SiteText.at(TWO, "b"), 2, "pg2", "pg3");
 

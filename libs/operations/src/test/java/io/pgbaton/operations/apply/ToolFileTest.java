@@ -26,7 +26,7 @@ class ToolFileTest {
     private final MemoryStore store = new MemoryStore();
 
     @Test
-    void shouldLeaveAllThatAPersonHasSetSinceTheToolAppliedTheSameFile() {
+    void shouldKeepOperatorChangesWhenTheToolReappliesTheSameFile() {
         // Given
         apply(TOOL);
         String theirs =
@@ -70,7 +70,7 @@ class ToolFileTest {
     }
 
     @Test
-    void shouldRefuseByNameWhatBothHaveChanged() {
+    void shouldRefuseAndNameKeysThatBothHaveChanged() {
         // Given
         apply(TOOL);
         person(TOOL.replace("0 2 * * *", "0 4 * * *"));
@@ -86,7 +86,7 @@ class ToolFileTest {
     }
 
     @Test
-    void shouldRemoveWhatTheToolHasNoMoreAndKeepAwayWhatAPersonRemoved() {
+    void shouldRemoveWhatTheToolDroppedAndNotRestoreWhatAnOperatorRemoved() {
         // Given
         String four =
                 TOOL.replace(
@@ -103,7 +103,7 @@ class ToolFileTest {
     }
 
     @Test
-    void shouldOnlyAddWhatIsMissingWhereItIsNotKnownWhatTheToolAppliedBefore() {
+    void shouldOnlyAddMissingKeysIfTheToolsPreviousFileIsUnknown() {
         // Given
         person(
                 ClusterFileTest.YAML.replace("127.0.0.13 }", "127.0.0.13, region: north }")
@@ -118,7 +118,7 @@ class ToolFileTest {
     }
 
     @Test
-    void shouldRefuseByNameWhatDiffersWhereItIsNotKnownWhoChangedIt() {
+    void shouldRefuseAndNameDifferingKeysIfTheirAuthorIsUnknown() {
         // Given
         person(TOOL.replace("0 2 * * *", "0 4 * * *"));
 

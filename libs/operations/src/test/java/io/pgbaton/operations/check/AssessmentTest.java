@@ -19,7 +19,7 @@ class AssessmentTest {
     private static final String SYNCHRONOUS = "{\"synchronous_mode\": true}";
 
     @Test
-    void shouldBeGoodOnlyWhereAllWasSeen() {
+    void shouldRateGoodOnlyIfEverythingCouldBeChecked() {
         // When
         CheckReport report =
                 new Scene(3)
@@ -41,7 +41,7 @@ class AssessmentTest {
      *     not synchronous
      */
     @Property
-    void shouldPromiseNoLossOnlyWhereASuccessorHasEachCommit(
+    void shouldPredictNoDataLossOnlyIfASuccessorHasEachCommit(
             @ForAll @Size(min = 1, max = 5) List<@IntRange(min = 0, max = 4) Integer> kinds,
             @ForAll @IntRange(min = 1, max = 3) int needed) {
         // Given
@@ -86,14 +86,14 @@ class AssessmentTest {
     }
 
     @Test
-    void shouldSayWhichOfAQuorumHasToBePromoted() {
+    void shouldReportWhichStandbyOfAQuorumMustBePromoted() {
         assertThat(new Scene(3).synchronous("ANY 1 (db2, db3)", 2, 3).report().summary())
                 .endsWith(
                         "No confirmed commit would be lost, if whichever of db2 and db3 has the most WAL is promoted.");
     }
 
     @Test
-    void shouldNotKnowWhatAStandbyHadThatIsAway() {
+    void shouldTreatTheWalOfAnUnreachableStandbyAsUnknown() {
         // Given
         Scene scene = new Scene(3).synchronous("ANY 1 (db2, db3)", 2);
         scene.db(2).behind = 100;
@@ -109,7 +109,7 @@ class AssessmentTest {
 
     @ParameterizedTest
     @CsvSource({"local, YES", "off, YES", "remote_write, NO", ", UNKNOWN"})
-    void shouldGoByWhatCommitsWaitFor(@Nullable String level, CheckReport.Answer loss) {
+    void shouldBaseTheAssessmentOnWhatCommitsWaitFor(@Nullable String level, CheckReport.Answer loss) {
         // Given
         Scene scene = new Scene(3).synchronous("db2", 2);
         scene.db(1).level = level;
@@ -135,7 +135,7 @@ class AssessmentTest {
                 "{\"synchronous_mode\": \"quorum\"} | quorum_standby | YES | WARNING",
                 "{\"synchronous_mode\": \"off\"} | replica | YES | WARNING",
             })
-    void shouldTellWhetherPatroniWouldAct(
+    void shouldReportWhetherPatroniWouldFailOver(
             String config, String role, CheckReport.Answer acts, CheckReport.Verdict verdict) {
         // When
         CheckReport report = new Scene(2).patroni(config, role).report();
@@ -158,7 +158,7 @@ class AssessmentTest {
     }
 
     @Test
-    void shouldGiveCuresInPatronisWords() {
+    void shouldGiveRemediesInPatronisTerms() {
         // Given
         Scene scene = new Scene(2).patroni("{}", "replica");
         scene.db(2).fit.set("wal_keep_size", "0");
@@ -172,7 +172,7 @@ class AssessmentTest {
     }
 
     @Test
-    void shouldTellStandbysOfOneNameApartWhateverTheyCallThePrimary() {
+    void shouldDistinguishSameNamedStandbysWhicheverPrimaryAddressTheyUse() {
         // Given
         Scene scene = new Scene(3);
         for (int number : List.of(2, 3)) {
@@ -204,7 +204,7 @@ class AssessmentTest {
 
     @ParameterizedTest
     @CsvSource({"true, UNKNOWN", "false, CRITICAL"})
-    void shouldPromiseNothingWithoutThePrimary(boolean streams, CheckReport.Verdict verdict) {
+    void shouldGuaranteeNothingWithoutThePrimary(boolean streams, CheckReport.Verdict verdict) {
         // Given
         Scene scene = new Scene(2);
         scene.db(1).answers = false;
@@ -234,7 +234,7 @@ class AssessmentTest {
 
     @ParameterizedTest
     @CsvSource({"false, true, NO", ", true, UNKNOWN", "true, false, UNKNOWN"})
-    void shouldCountOnPatroniOnlyWithAStandbyThatItIsKnownToTake(
+    void shouldRelyOnPatroniOnlyWithAStandbyThatItIsKnownToPromote(
             @Nullable Boolean guarded, boolean streams, CheckReport.Answer acts) {
         // Given
         Scene scene = new Scene(2).patroni("{}", "replica");
@@ -246,7 +246,7 @@ class AssessmentTest {
     }
 
     @Test
-    void shouldLeaveAPairAloneThatGoesOnWithoutWaiting() {
+    void shouldNotFlagAPairWhoseStandbyWouldCommitWithoutWaiting() {
         // Given
         Scene scene = new Scene(2).synchronous("db2", 2);
         scene.db(2).names = "";

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class DraftTest {
 
     @Test
-    void shouldWriteWhatServersCallThemselvesAsText() {
+    void shouldWriteServerReportedNamesAsStrings() {
         // Given
         Scene scene = new Scene(3);
         scene.db(2).application = "no }\n# name";
@@ -28,7 +28,7 @@ class DraftTest {
     }
 
     @Test
-    void shouldLeaveTheLeadToPatroni() {
+    void shouldLeaveFailoversToPatroni() {
         // When
         ClusterSpec spec = read(new Scene(2).patroni("{}", "replica"));
 

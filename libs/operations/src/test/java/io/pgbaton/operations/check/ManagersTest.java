@@ -95,7 +95,7 @@ class ManagersTest {
     }
 
     @Test
-    void shouldNotKnowWhatPromotesWhereNoRepmgrdRuns() {
+    void shouldReportPromotionAsUnknownIfNoRepmgrdRuns() {
         // Given
         Scene scene = new Scene(2);
         scene.lead =

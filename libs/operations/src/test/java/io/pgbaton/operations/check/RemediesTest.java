@@ -14,14 +14,14 @@ class RemediesTest {
     private static final String ENABLE = "synchronous_mode=true";
 
     @Test
-    void shouldNameThePriorityThatBarsAStandby() {
+    void shouldNameThePriorityThatExcludesAStandby() {
         assertThat(withTags("{}", Map.of("failover_priority", 0)))
                 .contains("remove the tag failover_priority: 0 from db2")
                 .doesNotContain("nofailover", ENABLE);
     }
 
     @Test
-    void shouldNameEveryTagThatHasToGo() {
+    void shouldNameEveryTagThatMustBeRemoved() {
         assertThat(withTags("{}", Map.of("failover_priority", 0, "nofailover", "false")))
                 .contains("the tags nofailover: \"false\" and failover_priority: 0");
     }
@@ -35,7 +35,7 @@ class RemediesTest {
     }
 
     @Test
-    void shouldNotAdviseSynchronousModeWhereItIsOn() {
+    void shouldNotAdviseSynchronousModeIfItIsAlreadyOn() {
         assertThat(withTags("{\"synchronous_mode\": true}", Map.of("nosync", true)))
                 .contains("remove the tag nosync from db2")
                 .doesNotContain(ENABLE);

@@ -65,7 +65,7 @@ class StreamsTest {
     }
 
     @Test
-    void shouldNotKnowTheLossIfTheSynchronousStandbyMayBeUnfit() {
+    void shouldReportDataLossAsUnknownIfTheSynchronousStandbyMayBeUnfit() {
         // Given
         Scene scene = alike(2, 2);
         scene.db(3).paused = true;

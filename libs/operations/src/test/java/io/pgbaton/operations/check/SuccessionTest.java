@@ -24,7 +24,7 @@ class SuccessionTest {
                 "{\"synchronous_mode\": \"on\", \"synchronous_mode_strict\": \"yes\"}",
                 "{\"synchronous_mode\": \"quorum\", \"synchronous_mode_strict\": \"1\"}"
             })
-    void shouldBeginWithCommitsThatHangInStrictMode(String config) {
+    void shouldReportHangingCommitsFirstInStrictMode(String config) {
         // When
         CheckReport report =
                 new Scene(2).synchronous("db2", 2).patroni(config, "sync_standby").report();
@@ -131,7 +131,7 @@ class SuccessionTest {
     }
 
     @Test
-    void shouldNotTakeAHiddenReadOnlySettingForOff() {
+    void shouldNotTreatAHiddenReadOnlySettingAsOff() {
         // Given
         Scene scene = new Scene(2);
         scene.db(2).readOnly = null;
@@ -141,7 +141,7 @@ class SuccessionTest {
     }
 
     @Test
-    void shouldSayInTheFirstSentenceThatPatroniWouldNotFailOver() {
+    void shouldReportInTheFirstSentenceThatPatroniWouldNotFailOver() {
         assertThat(firstSentence(new Scene(2).patroni("{\"pause\": true}", "replica").report()))
                 .endsWith("but Patroni would not fail over");
     }

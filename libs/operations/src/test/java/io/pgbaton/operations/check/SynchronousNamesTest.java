@@ -19,7 +19,7 @@ class SynchronousNamesTest {
                 "FIRST 2(a,b) | 2 | a;b",
                 "any 1 (\"db-2\", \"a, \"\"b\"\" (c)\", *) | 1 | db-2;a, \"b\" (c);*",
             })
-    void shouldReadEachFormThatPostgresTakes(String setting, int needed, String names) {
+    void shouldParseEachSyntaxThatPostgresAccepts(String setting, int needed, String names) {
         // When
         SynchronousNames read = SynchronousNames.parse(setting);
 

@@ -83,7 +83,7 @@ class MeasurementTest {
         "71, 1, 0/400, so it is a copy",
         "71, 1, 0/600, no health-monitor sees pg1 reach that position"
     })
-    void shouldOrderNothingThroughADoorToAnotherServer(
+    void shouldRequestNoSwitchoverIfTheEndpointRoutesToAnotherServer(
             String system, int timeline, String lsn, String why) {
         // Given
         behindDoor = place(system, timeline, lsn);
@@ -96,7 +96,7 @@ class MeasurementTest {
     }
 
     @Test
-    void shouldOrderNothingWhereNobodySeesThePrimary() {
+    void shouldRequestNoSwitchoverIfNoMonitorObservesThePrimary() {
         // Given
         watched = null;
 
@@ -108,7 +108,7 @@ class MeasurementTest {
     }
 
     @Test
-    void shouldOrderNothingAfterAnInterrupt() {
+    void shouldRequestNoSwitchoverAfterAnInterrupt() {
         // Given
         Measurement measurement = measurement(LONG);
         onWriting = measurement::interrupt;
@@ -121,7 +121,7 @@ class MeasurementTest {
     }
 
     @Test
-    void shouldDropItsTableAndGiveNoFiguresAfterARefusal() {
+    void shouldDropItsTableAndReportNoStatisticsAfterARefusal() {
         // Given
         SwitchoverReport held =
                 new SwitchoverReport(
@@ -146,7 +146,7 @@ class MeasurementTest {
     }
 
     @Test
-    void shouldNotPassWhereWritesGoOnWithoutErrorOnTheOldPrimary() {
+    void shouldNotPassIfWritesContinueWithoutErrorOnTheOldPrimary() {
         // Given
         decider = () -> move(() -> {});
 
@@ -160,7 +160,7 @@ class MeasurementTest {
     }
 
     @Test
-    void shouldNameItsTableWhereTheDoorStaysShut() {
+    void shouldNameItsTableIfTheEndpointKeepsRefusingConnections() {
         // Given
         decider = () -> move(() -> shut = true);
 

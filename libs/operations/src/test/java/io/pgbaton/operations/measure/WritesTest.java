@@ -33,7 +33,7 @@ class WritesTest {
     private static final Set<String> ALL = Set.of("1:1", "1:2", "1:3", "1:4", "1:5", "1:6");
 
     @Test
-    void shouldTellTheGapBesideTheUsualOne() {
+    void shouldReportTheWriteGapAlongsideTheUsualGap() {
         // When
         ClientFigures seen = new Writes(List.of(WAITS)).figures(AT, 2, ALL);
 
@@ -70,7 +70,7 @@ class WritesTest {
     }
 
     @Test
-    void shouldNotSayThatNothingIsLostWhereNothingWasReadBack() {
+    void shouldNotReportZeroDataLossIfNothingWasReadBack() {
         // When
         ClientFigures seen = new Writes(List.of(WAITS)).figures(AT, null, null);
 
@@ -82,7 +82,7 @@ class WritesTest {
     }
 
     @Test
-    void shouldTellUnknownCommitsAndFailedLoginsApartFromLostWrites() {
+    void shouldDistinguishUnknownCommitsAndFailedLoginsFromLostWrites() {
         // Given
         List<Attempt> tries =
                 List.of(
@@ -159,7 +159,7 @@ class WritesTest {
         "BROKEN, 57P01, UNKNOWN",
         "SILENT, , UNKNOWN"
     })
-    void shouldKnowThatNothingWasCommittedOnlyWhereAServerSaysSo(
+    void shouldCountAWriteAsNotCommittedOnlyIfTheServerConfirmsThat(
             NodeException.Kind kind, String state, Outcome outcome) {
         // When, Then
         assertThat(Outcome.of(new NodeException(kind, state, "no"))).isEqualTo(outcome);

@@ -33,7 +33,7 @@ class BackupRunsTest {
     private final BackupRuns runs = new BackupRuns(store, "orders", RunKind.BACKUP, () -> now);
 
     @Test
-    void shouldWaitForOneThatIsTriedAgain() {
+    void shouldWaitForARunThatIsRetried() {
         // Given
         store.put(KEY, asked.begun(NOON).again(NOON, "no space"));
         Instant evening = NOON.plus(Duration.ofHours(6));
@@ -57,7 +57,7 @@ class BackupRunsTest {
     }
 
     @Test
-    void shouldTakeBackOneThatNobodyBegins() {
+    void shouldCancelARunThatNoSchedulerStarts() {
         // Given
         store.put(KEY, asked);
 
@@ -76,7 +76,7 @@ class BackupRunsTest {
     }
 
     @Test
-    void shouldAskForAnIncrementalBackupWhereTheToolTakesThem() {
+    void shouldRequestAnIncrementalBackupIfTheToolSupportsIt() {
         // Given
         declare("{ engine: pgbackrest, repository: /etc/pgbackrest.conf }");
 
@@ -98,7 +98,7 @@ class BackupRunsTest {
 
     /** A scheduler of an earlier version wrote the record without the field {@code incremental}. */
     @Test
-    void shouldReadARunThatSaysNothingOfItsType() {
+    void shouldReadARunWithoutABackupType() {
         // Given
         String written = Json.write(asked).replace(",\"incremental\":false", "");
 

@@ -36,7 +36,7 @@ class SwitchoverOrdersTest {
     }
 
     @Test
-    void shouldAskNothingForANodeThatIsNotDeclared() {
+    void shouldSubmitNoRequestForAnUndeclaredNode() {
         // When, Then
         assertThatThrownBy(() -> switchovers.ask("ann", "pg3", null, false, null))
                 .isInstanceOf(OrderTrouble.class)

@@ -56,7 +56,7 @@ class UpgradeOrdersTest {
                 "pg2-18 | pg2 | pg2 (db2:5433) is already in use",
                 "5433 | 5432 | pg1-18 (db1:5432) is already in use"
             })
-    void shouldLeaveTheServersAloneThatServe(String right, String wrong, String told) {
+    void shouldRefuseAFileThatWouldAffectTheActiveServers(String right, String wrong, String told) {
         // Given
         String next = new OtherSide(17, 18).file(FILE).replace(right, wrong);
         ClusterSpec spec = ClusterSpecReader.stored(FILE);
@@ -78,7 +78,7 @@ class UpgradeOrdersTest {
     }
 
     @Test
-    void shouldAskForARestartThatTellsTheVersionsApart() {
+    void shouldRequireARestartCommandThatDistinguishesTheVersions() {
         // Given
         String file =
                 FILE
@@ -103,7 +103,7 @@ class UpgradeOrdersTest {
     @EnumSource(
             mode = Mode.EXCLUDE,
             names = {"FOLLOWING", "OVER"})
-    void shouldChangePlacesOnlyWhereTheOtherSideFollows(State state) {
+    void shouldSwitchSidesOnlyIfTheOtherSideIsReplicating(State state) {
         // Given
         write(started().in(state, null));
 
@@ -115,7 +115,7 @@ class UpgradeOrdersTest {
     }
 
     @Test
-    void shouldSayWhichStepFitsTheSideThatServes() {
+    void shouldReportWhichStepAppliesToTheActiveSide() {
         // Given
         write(started().in(State.FOLLOWING, null));
 
@@ -130,7 +130,7 @@ class UpgradeOrdersTest {
 
     /** The decider writes its progress to the same key while an operator requests the next step. */
     @Test
-    void shouldAskAllTheSameWhereTheOrderHasJustChanged() {
+    void shouldStillRequestTheStepIfTheRecordChangedConcurrently() {
         // Given
         MajorUpgrade order = started().in(State.FOLLOWING, null);
         write(order);
@@ -145,7 +145,7 @@ class UpgradeOrdersTest {
     }
 
     @Test
-    void shouldSayThatNoneIsUnderWay() {
+    void shouldReportThatNoUpgradeIsInProgress() {
         assertThatThrownBy(() -> upgrades.remove(false))
                 .hasMessageContaining("start one with: pgbaton major-upgrade start");
     }

@@ -53,7 +53,7 @@ class HbaDifferencesTest {
             host replication r 10.0.0.0/24 md5 | host replication r 10.0.0.1/32 md5 | same
             host all app samenet md5 | host all app samenet md5; host all m all md5 | same
             """)
-    void shouldCompareWhatTheFilesDo(String primary, String standby, String verdict) {
+    void shouldCompareTheFilesByTheirEffect(String primary, String standby, String verdict) {
         // Given
         nodes.primary.admits(primary);
         nodes.standby.admits(standby);
@@ -82,7 +82,7 @@ class HbaDifferencesTest {
     @CsvSource(
             delimiter = '|',
             value = {"host all app 10.0.0.0/9 md5", "hostssl all app 10.0.0.0/8 md5"})
-    void shouldBarTheStandbyWhereAConnectedClientWouldBeRefused(String narrower) {
+    void shouldBlockTheStandbyIfAConnectedClientWouldBeRefused(String narrower) {
         // Given
         nodes.set("ssl", "on", "on");
         nodes.primary.admits("host all app 10.0.0.0/8 md5");

@@ -31,7 +31,7 @@ class HbaRulesTest {
         "host, replication, repl, samenet, , scram-sha-256, UNKNOWN",
         "host, replication, repl, samenet, , reject, NO",
     })
-    void shouldTellWhetherAStandbyIsLetIn(
+    void shouldDetermineWhetherAStandbyMayConnect(
             String type,
             String database,
             String user,
@@ -60,7 +60,7 @@ class HbaRulesTest {
 
     @ParameterizedTest
     @CsvSource({"postgres, YES", "all, YES", "replication, NO", "orders, NO"})
-    void shouldTellWhetherARoleIsLetIntoADatabase(String databases, Access lets) {
+    void shouldDetermineWhetherARoleMayConnectToADatabase(String databases, Access lets) {
         // Given
         Rule rule =
                 new Rule(
@@ -84,7 +84,7 @@ class HbaRulesTest {
 
     @ParameterizedTest
     @CsvSource({"prefer, YES", "require, YES", "verify-full, YES", "disable, NO"})
-    void shouldAskForWhatTheRoleUses(String mode, Access lets) {
+    void shouldEvaluateTheSslModeThatTheRoleUses(String mode, Access lets) {
         // Given
         Rule encrypted =
                 new Rule(
@@ -106,7 +106,7 @@ class HbaRulesTest {
 
     @ParameterizedTest
     @CsvSource({"10.0.0.2, NO", "10.0.0.7, YES"})
-    void shouldGoByTheFirstLineThatFits(String rejected, Access lets) {
+    void shouldUseTheFirstMatchingLine(String rejected, Access lets) {
         // Given
         Rule not = rule(rejected, "reject");
         Rule all =

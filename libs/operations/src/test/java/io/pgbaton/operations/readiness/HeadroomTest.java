@@ -14,13 +14,13 @@ class HeadroomTest {
     private static final long MANY = 1_000_000_000;
 
     @Test
-    void shouldSayNothingWhileOneMoreGetsIn() {
+    void shouldReportNothingWhileOneMoreConnectionIsAvailable() {
         assertThat(found(new Headroom(1, 1, MANY, "orders")).defects()).isEmpty();
     }
 
     /** Exhausted connections are critical, but do not block a switchover. */
     @Test
-    void shouldCallAPersonAtOnceWhereClientsAreShutOut() {
+    void shouldBeCriticalImmediatelyIfClientsCannotConnect() {
         // When
         Readiness found = found(new Headroom(0, 3, MANY, "orders"));
 
@@ -32,7 +32,7 @@ class HeadroomTest {
     }
 
     @Test
-    void shouldWarnWhereNoStandbyCouldComeBack() {
+    void shouldWarnIfNoStandbyCouldReconnect() {
         // When
         Readiness found = found(new Headroom(10, 0, MANY, "orders"));
 
@@ -42,7 +42,7 @@ class HeadroomTest {
     }
 
     @Test
-    void shouldTellOfTransactionIdsLongBeforeTheServerTakesNoWrites() {
+    void shouldReportTransactionIdExhaustionLongBeforeWritesStop() {
         // When
         Readiness early = found(new Headroom(10, 3, 499_000_000, "orders"));
         Readiness late = found(new Headroom(10, 3, 39_000_000, "orders"));

@@ -19,7 +19,7 @@ class LoginFitnessTest {
     private final ClusterSpec spec = ClusterFiles.orders("pg%d", "10.0.0.%d", "");
 
     @Test
-    void shouldSayWhoIsLetInNoMore() {
+    void shouldReportRolesThatCanNoLongerLogIn() {
         // When
         List<Defect> found =
                 found(
@@ -37,7 +37,7 @@ class LoginFitnessTest {
     }
 
     @Test
-    void shouldTellOfALimitThatTheNextMoveReaches() {
+    void shouldReportAConnectionLimitThatAFailoverWouldExceed() {
         assertThat(found(new NodeFitness.Login("r", true, 4, null))).isEmpty();
         assertThat(found(new NodeFitness.Login("r", true, 3, null)))
                 .singleElement()
@@ -50,7 +50,7 @@ class LoginFitnessTest {
     }
 
     @Test
-    void shouldTellOfAPasswordBeforeItEnds() {
+    void shouldReportAPasswordBeforeItExpires() {
         // Given
         Instant end = NOW.plus(Duration.ofDays(14));
 
@@ -64,7 +64,7 @@ class LoginFitnessTest {
     }
 
     @Test
-    void shouldBarANodeWhereTheReplicationPasswordHasExpired() {
+    void shouldBlockANodeOnWhichTheReplicationPasswordHasExpired() {
         assertThat(found(new NodeFitness.Login("r", true, -1, NOW.minusSeconds(1))))
                 .extracting(Defect::weight)
                 .containsExactly(Defect.Weight.UNFIT);

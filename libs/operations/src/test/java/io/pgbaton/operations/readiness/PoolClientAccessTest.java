@@ -44,7 +44,7 @@ class PoolClientAccessTest {
     }
 
     @Test
-    void shouldRaiseNoAlertWhereTheRolesSessionsComeFromATranslatedAddress() {
+    void shouldRaiseNoAlertIfTheRolesSessionsComeFromATranslatedAddress() {
         // Given
         primary.admits("host all m all md5; host all app 192.168.0.1/32 md5");
         primary.clients.add(

@@ -31,7 +31,7 @@ class ReadinessTest {
     }
 
     @Test
-    void shouldFindNothingWhereAllIsWell() {
+    void shouldFindNothingInAHealthyCluster() {
         assertThat(readiness().defects()).isEmpty();
     }
 
@@ -66,7 +66,7 @@ class ReadinessTest {
         "180000, pg2,",
         "160008, '',"
     })
-    void shouldNameAnOldMinorReleaseOnlyWhereCommitsWaitForStandbys(
+    void shouldReportAnOldMinorReleaseOnlyIfCommitsWaitForStandbys(
             String version, String names, @Nullable String fix) {
         // Given
         put(
@@ -95,7 +95,7 @@ class ReadinessTest {
     }
 
     @Test
-    void shouldNameTheStandbysThatTheNextPrimaryWouldNotLetIn() {
+    void shouldNameTheStandbysThatTheNextPrimaryWouldReject() {
         // Given
         put(2, Fit.node(2).letting("10.0.0.1", "replication", "all"));
 
@@ -114,7 +114,7 @@ class ReadinessTest {
 
     /** Only the server itself knows which networks {@code samenet} matches. */
     @Test
-    void shouldSayWhereItDoesNotKnowWhetherStandbysAreLetIn() {
+    void shouldReportWhenItIsUnknownWhetherStandbysMayConnect() {
         // Given
         put(2, Fit.node(2).letting("samenet", "replication", "postgres"));
 
@@ -130,7 +130,7 @@ class ReadinessTest {
     }
 
     @Test
-    void shouldNameWhomTheNextPrimaryWouldNotLetComeBack() {
+    void shouldNameTheNodesThatCouldNotRejoinTheNextPrimary() {
         // Given
         put(2, Fit.node(2).letting("0.0.0.0", "replication", "orders"));
 
@@ -143,7 +143,7 @@ class ReadinessTest {
     }
 
     @Test
-    void shouldStandAgainstANodeThatRefusesWhatAFailoverDoes() {
+    void shouldBlockANodeThatRejectsTheStepsOfAFailover() {
         // Given
         tried.add(Defect.stuck("pg3", "cannot store a setting"));
 
@@ -157,7 +157,7 @@ class ReadinessTest {
     }
 
     @Test
-    void shouldSayOnceWhatNodesHaveInCommonAndTheWorstFirst() {
+    void shouldReportSharedFindingsOnceAndTheWorstFirst() {
         // Given
         List<String> missing = List.of("grant this to c");
         put(1, Fit.node(1).weak("role app").lacking(missing, List.of()));
@@ -179,7 +179,7 @@ class ReadinessTest {
     }
 
     @Test
-    void shouldTellWhatDelaysTheNextFailoverWithoutStandingAgainstIt() {
+    void shouldReportWhatDelaysTheNextFailoverWithoutBlockingIt() {
         // Given
         put(1, Fit.node(1).set("wal_sender_timeout", "60000"));
         put(3, Fit.node(3).set("recovery_min_apply_delay", "3600000"));
@@ -196,7 +196,7 @@ class ReadinessTest {
     }
 
     @Test
-    void shouldTellOfACertificateBeforeItExpires() {
+    void shouldReportACertificateBeforeItExpires() {
         // Given
         Instant end = NOW.plus(Duration.ofDays(14));
         put(1, Fit.node(1).certified(end));
@@ -210,7 +210,7 @@ class ReadinessTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"pgbaton_7_pg3", "pgbaton_delayed_pg3"})
-    void shouldNotCallARunningDelayedStandbyAway(String slot) {
+    void shouldNotReportARunningDelayedStandbyAsDown(String slot) {
         // Given
         KeptWal.Slot idle = new KeptWal.Slot(slot, false, 500L << 20, null, "reserved", null);
         put(1, Fit.node(1).keeping(new KeptWal(0, List.of(idle), null)));

@@ -30,7 +30,7 @@ class ReplicationLoginsTest {
             SSL error: sslv3 alert certificate expired | check the certificates
             No route to host | the network
             """)
-    void shouldBarTheNodeThatAnotherCannotLogInTo(String error, String remedy) {
+    void shouldBlockANodeThatAnotherCannotLogInTo(String error, String remedy) {
         // When
         Readiness found =
                 found(
@@ -49,7 +49,7 @@ class ReplicationLoginsTest {
     }
 
     @Test
-    void shouldOnlyWarnWhereJustTheRewindWouldFail() {
+    void shouldOnlyWarnIfJustTheRewindWouldFail() {
         // When
         Readiness found =
                 found(
@@ -77,7 +77,7 @@ class ReplicationLoginsTest {
     }
 
     @Test
-    void shouldSettleWhatTheFileLeftOpenOnlyOnceEveryNodeHasLoggedIn() {
+    void shouldResolveAnUnknownHbaResultOnlyOnceEveryNodeHasLoggedIn() {
         // Given
         Readiness open = new Readiness(List.of(), new TreeMap<>(Map.of("pg2", "samenet")));
         LoginAttempt one = toPg2("pg1", Result.SUCCEEDED, "");

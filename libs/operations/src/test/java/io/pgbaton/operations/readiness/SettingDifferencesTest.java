@@ -59,7 +59,7 @@ class SettingDifferencesTest {
     }
 
     @Test
-    void shouldBarAStandbyWithoutTlsWhileClientsUseIt() {
+    void shouldBlockAStandbyWithoutTlsWhileClientsUseIt() {
         // Given
         nodes.set("ssl", "on", "off");
         nodes.primary.clients.add(
@@ -124,7 +124,7 @@ class SettingDifferencesTest {
         "0, bool, '', off",
         "Read Committed, enum, '', read committed"
     })
-    void shouldGiveAValueOneSpelling(String value, String type, String unit, String normalized) {
+    void shouldNormalizeEquivalentValues(String value, String type, String unit, String normalized) {
         assertThat(ProfileReader.normalized(value, type, unit)).isEqualTo(normalized);
     }
 }

@@ -37,7 +37,7 @@ class SettingsFitnessTest {
                 "recovery_target_time",
                 "recovery_target_xid"
             })
-    void shouldTellOfATargetThatIsLeftOver(String name) {
+    void shouldReportALeftoverRecoveryTarget(String name) {
         // Given
         put(1, Fit.node(1).set(name, "", "2026-01-01", "default", true));
 
@@ -54,7 +54,7 @@ class SettingsFitnessTest {
     }
 
     @Test
-    void shouldTellOfAStandbyThatStaysOnItsTimeline() {
+    void shouldReportAStandbyThatWouldNotFollowANewTimeline() {
         // Given
         put(2, Fit.node(2).set("recovery_target_timeline", "current"));
 
@@ -69,7 +69,7 @@ class SettingsFitnessTest {
     }
 
     @Test
-    void shouldTellOfAPrimaryThatCouldNotBeRewoundOnceItIsReplaced() {
+    void shouldReportAPrimaryThatCouldNotBeRewoundOnceItIsReplaced() {
         // Given
         put(1, Fit.node(1).set("wal_keep_size", "0"));
 
@@ -83,7 +83,7 @@ class SettingsFitnessTest {
     }
 
     @Property
-    void shouldTellWhoHasLessThanWhomItMayHaveToFollow(
+    void shouldReportNodesWithLowerLimitsThanAPossiblePrimary(
             @ForAll @IntRange(min = 20, max = 40) int first,
             @ForAll @IntRange(min = 20, max = 40) int second,
             @ForAll @IntRange(min = 20, max = 40) int third) {
@@ -103,7 +103,7 @@ class SettingsFitnessTest {
     }
 
     @Test
-    void shouldStandAgainstAStandbyWhoseReplayHasStopped() {
+    void shouldBlockAStandbyWhoseReplayHasStopped() {
         // Given
         put(1, Fit.node(1).set("max_connections", "200"));
 
@@ -125,7 +125,7 @@ class SettingsFitnessTest {
         "max_replication_slots, 1",
         "max_wal_senders, 5"
     })
-    void shouldTellWhatKeepsOthersFromFollowingANode(String name, String value) {
+    void shouldReportSettingsThatPreventReplicationFromANode(String name, String value) {
         // Given
         put(2, Fit.node(2).set(name, value));
 
@@ -135,7 +135,7 @@ class SettingsFitnessTest {
     }
 
     @Test
-    void shouldNotAskForRoomOnANodeThatIsNeverToLead() {
+    void shouldNotRequireSpareSlotsOnANodeThatIsNeverPromoted() {
         // Given
         ClusterSpec reporting =
                 spec.withNodes(
@@ -157,7 +157,7 @@ class SettingsFitnessTest {
                 "restore_command",
                 "default_transaction_read_only"
             })
-    void shouldSayThatNoFailoverCanChangeWhatTheCommandLineFixes(String name) {
+    void shouldReportThatAFailoverCannotChangeCommandLineSettings(String name) {
         // Given
         put(3, Fit.node(3).set(name, "x", "x", "command line", false));
 
@@ -174,7 +174,7 @@ class SettingsFitnessTest {
 
     @ParameterizedTest
     @CsvSource({"database, on, 1", "user, on, 1", "user, off, 0", "configuration file, on, 0"})
-    void shouldSayThatARoleOfItsOwnStaysReadOnly(String source, String value, int defects) {
+    void shouldReportAReadOnlySettingOnPgbatonsOwnRole(String source, String value, int defects) {
         // Given
         put(1, Fit.node(1).set("default_transaction_read_only", value, value, source, false));
 
@@ -183,7 +183,7 @@ class SettingsFitnessTest {
     }
 
     @Test
-    void shouldTellFilesThatTheServerWouldNotStartWithFromThoseThatItDoesNotReadAnyMore() {
+    void shouldDistinguishFilesThatPreventAStartFromFilesThatAreNoLongerRead() {
         // Given
         put(1, Fit.node(1).flawed(true, "a.conf line 3: work_mem: setting could not be applied"));
         put(2, Fit.node(2).flawed(false, "a.conf line 4: syntax error"));
@@ -203,7 +203,7 @@ class SettingsFitnessTest {
     }
 
     @Test
-    void shouldNameWhatWaitsForARestartUnlessItIsToldAlready() {
+    void shouldNameSettingsPendingARestartUnlessAlreadyReported() {
         // Given
         put(
                 2,
@@ -221,7 +221,7 @@ class SettingsFitnessTest {
     }
 
     @Test
-    void shouldAdviseRestartingThePrimaryFirstWhereALimitIsLowered() {
+    void shouldAdviseRestartingThePrimaryFirstIfALimitIsLowered() {
         // Given
         for (int number = 1; number <= 3; number++) {
             put(

@@ -27,13 +27,13 @@ class SoftwareDifferencesTest {
     }
 
     @Test
-    void shouldConnectToNoDatabaseWhileBothHostsHaveTheSame() {
+    void shouldConnectToNoDatabaseIfBothHostsHaveTheSameSoftware() {
         assertThat(nodes.verdict()).isEqualTo("same");
         assertThat(nodes.entered).isEmpty();
     }
 
     @Test
-    void shouldBarAStandbyThatLacksALibraryInUse() {
+    void shouldBlockAStandbyThatLacksALibraryInUse() {
         // Given
         nodes.standby.libraries.clear();
 
@@ -60,7 +60,7 @@ class SoftwareDifferencesTest {
 
     @ParameterizedTest
     @CsvSource({"0.9.1, unfit", "0.11.0, same"})
-    void shouldBarAStandbyWithAnOlderExtensionThanIsInstalled(String version, String verdict) {
+    void shouldBlockAStandbyWithAnOlderExtensionThanIsInstalled(String version, String verdict) {
         // Given
         nodes.standby.extensions.put("vector", version);
 
@@ -69,7 +69,7 @@ class SoftwareDifferencesTest {
     }
 
     @Test
-    void shouldIgnoreAPackageOnlyWhereNoDatabaseCanUseIt() {
+    void shouldIgnoreAPackageOnlyIfNoDatabaseCanUseIt() {
         // Given
         nodes.primary.extensions.put("postgis", "3.5.0");
         assertThat(nodes.verdict()).isEqualTo("same");
@@ -101,7 +101,7 @@ class SoftwareDifferencesTest {
         "2.28, true, has collation version 2.28 for en_US.UTF-8 of database orders",
         ", false, lacks the locale en_US.UTF-8"
     })
-    void shouldBarAStandbyThatSortsADatabaseDifferently(
+    void shouldBlockAStandbyThatSortsADatabaseDifferently(
             @Nullable String version, boolean installed, String finding) {
         // Given
         nodes.primary.locales.add(
@@ -118,7 +118,7 @@ class SoftwareDifferencesTest {
 
     @ParameterizedTest
     @CsvSource({"i, unfit", "c, same"})
-    void shouldReportAnotherCollationLibraryOnlyWhereColumnsUseIt(String provider, String verdict) {
+    void shouldReportAnotherCollationLibraryOnlyIfColumnsUseIt(String provider, String verdict) {
         // Given
         nodes.primary.collationVersions.put(provider, "153.120");
         nodes.standby.collationVersions.put(provider, "153.128");

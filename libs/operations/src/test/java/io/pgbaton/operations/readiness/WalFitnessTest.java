@@ -18,7 +18,7 @@ class WalFitnessTest {
     private final Fit fit = Fit.node(1);
 
     @Test
-    void shouldTellHowMuchIsKeptForAStandbyThatIsAwayAndSinceWhen() {
+    void shouldReportHowMuchWalIsRetainedForAnAbsentStandbyAndSinceWhen() {
         assertThat(told(slot("pgbaton_7_pg3", false, 1470, "extended")))
                 .containsExactly(
                         "retains 1470 MB of WAL for pg3, which has been disconnected since "
@@ -27,7 +27,7 @@ class WalFitnessTest {
     }
 
     @Test
-    void shouldSayHowAnotherSlotIsDropped() {
+    void shouldExplainHowToDropAnotherSlot() {
         // Given
         fit.set("max_slot_wal_keep_size", "4096");
 
@@ -40,7 +40,7 @@ class WalFitnessTest {
     }
 
     @Test
-    void shouldLeaveAShortAbsenceAndALoadAlone() {
+    void shouldNotReportAShortAbsenceOrAWriteLoad() {
         assertThat(told(slot("cdc", false, 256, "reserved"))).isEmpty();
         assertThat(told(slot("cdc", true, 2048, "reserved"))).isEmpty();
         assertThat(told(slot("pgbaton_7_pg2", true, 2048, "reserved"))).isEmpty();
@@ -48,7 +48,7 @@ class WalFitnessTest {
 
     /** Dropping such a slot would mean starting the upgrade again. */
     @Test
-    void shouldLeaveTheSlotsOfAMajorUpgradeAloneUntilTheyKeepMuch() {
+    void shouldIgnoreTheSlotsOfAMajorUpgradeUntilTheyRetainMuchWal() {
         assertThat(told(slot("pgbaton_upgrade_16419", false, 2048, "extended"))).isEmpty();
         assertThat(told(slot("pgbaton_back_5", false, 2049, "extended")))
                 .singleElement()
@@ -58,7 +58,7 @@ class WalFitnessTest {
     }
 
     @Test
-    void shouldTellOfAConsumerThatIsThereAndConfirmsNothing() {
+    void shouldReportAConnectedConsumerThatConfirmsNothing() {
         assertThat(told(slot("cdc", true, 2049, "extended")))
                 .singleElement()
                 .asString()
@@ -80,7 +80,7 @@ class WalFitnessTest {
     }
 
     @Test
-    void shouldSayThatAStandbyComesTooLateOrSoonWill() {
+    void shouldReportThatWalAStandbyNeedsIsOrWillSoonBeRemoved() {
         assertThat(told(slot("pgbaton_7_pg2", false, 0, "lost")))
                 .singleElement()
                 .asString()
@@ -92,7 +92,7 @@ class WalFitnessTest {
     }
 
     @Test
-    void shouldTellOfAFolderThatGrowsWhateverTheCause() {
+    void shouldReportAGrowingWalDirectoryWhateverTheCause() {
         assertThat(told(new KeptWal(2048L << 20, List.of(), null))).isEmpty();
         assertThat(told(new KeptWal(2049L << 20, List.of(), null)))
                 .singleElement()

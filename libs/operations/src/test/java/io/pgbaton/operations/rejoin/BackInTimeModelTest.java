@@ -100,7 +100,7 @@ class BackInTimeModelTest {
     }
 
     @Test
-    void shouldNeverAcknowledgeAnythingOnOldDataOnceTheClusterHasGoneOn() {
+    void shouldNeverAcknowledgeCommitsOnOldDataOnceTheClusterHasResumed() {
         for (Set<String> gone : List.of(Set.<String>of(), Set.of("pg3"))) {
             assertThat(reached(gone).keySet())
                     .filteredOn(world -> world.order() == State.DONE)

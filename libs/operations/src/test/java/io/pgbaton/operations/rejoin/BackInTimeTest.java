@@ -23,7 +23,7 @@ class BackInTimeTest {
     private static final Set<String> ALL = Set.of("pg1", "pg2", "pg3");
 
     @Test
-    void shouldReadTheRepositoryOnceEverybodyIsStopped() {
+    void shouldReadTheRepositoryOnceAllNodesAreStopped() {
         assertThat(next("pg1", "", order(Set.of()), Map.of("pg2", Step.STOPPED)))
                 .isEqualTo(new BackInTime.Wait("is waiting for these nodes to stop: pg3"));
         assertThat(
@@ -37,13 +37,13 @@ class BackInTimeTest {
 
     /** The request's author vouches that the node is off. */
     @Test
-    void shouldTakeTheAuthorsWordForANodeThatIsGone() {
+    void shouldTrustTheRequestersClaimThatANodeIsOff() {
         assertThat(next("pg1", "", order(Set.of("pg3")), Map.of("pg2", Step.STOPPED)))
                 .isInstanceOf(BackInTime.Restore.class);
     }
 
     @Test
-    void shouldNotCountWhatWasToldOfAnotherOrder() {
+    void shouldIgnoreReportsForAnotherRestoreRequest() {
         // Given
         Map<String, RestoredNode> told = new HashMap<>();
         for (String node : ALL) {
@@ -58,7 +58,7 @@ class BackInTimeTest {
     }
 
     @Test
-    void shouldCopyTheOneThatHasTheData() {
+    void shouldCloneTheNodeThatHasTheRestoredData() {
         assertThat(next("pg2", "", order(Set.of()), Map.of("pg1", Step.STOPPED)))
                 .isInstanceOf(BackInTime.Wait.class);
         assertThat(next("pg2", "", order(Set.of()), Map.of("pg1", Step.READY)))
@@ -66,7 +66,7 @@ class BackInTimeTest {
     }
 
     @Test
-    void shouldStartWithRestoredDataAloneWhileItLasts() {
+    void shouldStartOnRestoredDataWhileTheRestoreIsInProgress() {
         // Given
         Restoration order = order(Set.of());
 
@@ -75,7 +75,7 @@ class BackInTimeTest {
     }
 
     @Test
-    void shouldGiveTheOldDataBackWhereTheOrderIsTakenBack() {
+    void shouldReinstateTheOldDataIfTheRestoreIsCanceled() {
         // Given
         Restoration cancelled = order(Set.of()).cancelled("taken back");
 
@@ -87,7 +87,7 @@ class BackInTimeTest {
 
     /** The node was declared gone, so it did not take part in the restore. */
     @Test
-    void shouldCopyThePrimaryWhereANodeComesBackWithDataFromBefore() {
+    void shouldCloneThePrimaryIfANodeReturnsWithPreRestoreData() {
         // Given
         Restoration done = order(Set.of("pg3")).done("", NOW);
 
@@ -98,7 +98,7 @@ class BackInTimeTest {
     }
 
     @Test
-    void shouldHaveNoSayOtherwise() {
+    void shouldReturnNoActionIfNoRestoreAffectsTheNode() {
         assertThat(BackInTime.of("pg1", "", true, null, Map.of(), ALL, "pg1")).isEmpty();
         Restoration done = order(Set.of()).done("", NOW);
         assertThat(BackInTime.of("pg2", done.id(), true, done, Map.of(), ALL, "pg1")).isEmpty();
@@ -110,7 +110,7 @@ class BackInTimeTest {
      * their records.
      */
     @Test
-    void shouldPromiseTheRestoredDataToAnEpochAboveAll() {
+    void shouldGiveTheRestoredDataAPromiseAboveAllEarlierEpochs() {
         assertThat(Restoration.above(Epoch.NONE).epoch()).isEqualTo(new Epoch(1000));
         assertThat(Restoration.above(new Epoch(7)).epoch()).isEqualTo(new Epoch(1000));
         assertThat(Restoration.above(new Epoch(1000)).epoch()).isEqualTo(new Epoch(2000));

@@ -85,7 +85,7 @@ class PreparationTest {
     }
 
     @Test
-    void shouldKnowWhereANodeStoodThatIsStillPromisedToTheEpochItWasChosenIn() {
+    void shouldKnowTheWalPositionOfACandidateStillPromisedToItsEpoch() {
         // Given
         Fork fork = new Fork(1, new Lsn(1000), null);
         Journal chosen =
@@ -116,7 +116,7 @@ class PreparationTest {
 
     /** A sealed primary must start without running external programs, which may be missing. */
     @Test
-    void shouldNotTakeASealedPrimaryForOneThatMayNotHaveBeenPromoted() {
+    void shouldNotTreatASealedPrimaryAsPossiblyUnpromoted() {
         // Given
         Fork fork = new Fork(1, new Lsn(1000), null);
         Journal done =
@@ -136,7 +136,7 @@ class PreparationTest {
     }
 
     @Test
-    void shouldNotMindAJournalThatIsOver() {
+    void shouldIgnoreAFinishedJournal() {
         // When
         Preparation preparation =
                 of(
@@ -151,7 +151,7 @@ class PreparationTest {
     }
 
     @Test
-    void shouldOnlyCloneWhoWasPromotedInAnEpochThatWasAbandoned() {
+    void shouldRequireARecloneOfANodePromotedInAnAbandonedEpoch() {
         // Given
         epochs.add(record(2, "pg1", EpochRecord.Outcome.SEALED));
         epochs.add(record(3, "pg1", EpochRecord.Outcome.ABANDONED));
@@ -165,7 +165,7 @@ class PreparationTest {
     }
 
     @Test
-    void shouldRewindWhoWasSealedAfterItWasCloned() {
+    void shouldRewindANodeThatWasSealedAfterItWasCloned() {
         // Given
         epochs.add(record(3, "pg1", EpochRecord.Outcome.ABANDONED));
         epochs.add(record(5, "pg1", EpochRecord.Outcome.SEALED));
@@ -183,7 +183,7 @@ class PreparationTest {
      * abandoned candidate.
      */
     @Test
-    void shouldOnlyCloneAStandbyThatIsOnRecord() {
+    void shouldRequireARecloneOfAStandbyListedInAnEpochRecord() {
         // Given
         epochs.add(abandoned(3, "pg2", "pg3"));
 
@@ -195,7 +195,7 @@ class PreparationTest {
     }
 
     @Test
-    void shouldOnlyCloneAnOldPrimaryThatIsOnRecord() {
+    void shouldRequireARecloneOfAnOldPrimaryListedInAnEpochRecord() {
         // Given
         epochs.add(record(4, "pg3", EpochRecord.Outcome.SEALED));
         epochs.add(abandoned(5, "pg2", "pg3"));
@@ -209,7 +209,7 @@ class PreparationTest {
 
     /** The node never promised that epoch, so it never followed that epoch's candidate. */
     @Test
-    void shouldNotMindARecordOfAnEpochThatTheNodeHasNotHeardOf() {
+    void shouldIgnoreTheRecordOfAnEpochThatTheNodeNeverPromised() {
         // Given
         epochs.add(abandoned(3, "pg2", "pg3"));
 
@@ -222,7 +222,7 @@ class PreparationTest {
 
     /** The standby's data may be needed until a later epoch is sealed. */
     @Test
-    void shouldStartAStandbyOnRecordAsItIsWhileAJournalIsOpenOrNothingLaterIsSealed() {
+    void shouldStartAListedStandbyUnchangedWhileAJournalIsOpenOrNoLaterEpochIsSealed() {
         // Given
         epochs.add(abandoned(3, "pg2", "pg3"));
 

@@ -33,7 +33,7 @@ class SitePreparationTest {
     private ClusterSpec spec = ClusterFiles.atSite("a", "");
 
     @Test
-    void shouldNotAskTheOtherSiteWhileAWitnessRuns() {
+    void shouldNotQueryTheOtherSiteWhileAWitnessRuns() {
         // Given
         says("pg2", "100.5", 5);
 
@@ -61,7 +61,7 @@ class SitePreparationTest {
     }
 
     @Test
-    void shouldServeAfterAnOutageWhereTheFileSaysSoUnlessItKnowsBetter() {
+    void shouldStartAsPrimaryAfterAnOutageIfConfiguredUnlessKnownToBeReplaced() {
         // Given
         spec = ClusterFiles.atSite("a", ", afterOutage: serve");
 
@@ -72,7 +72,7 @@ class SitePreparationTest {
     }
 
     @Test
-    void I13_shouldNotRewindALogWhoseTimelineTheOtherSiteMayOwnToo() {
+    void I13_shouldNotRewindWalWhoseTimelineTheOtherSiteMayOwnToo() {
         // Given
         SiteRecord left =
                 SiteRecord.NONE.leaving(
@@ -98,7 +98,7 @@ class SitePreparationTest {
     }
 
     @Test
-    void shouldRewindAStandbyThatIsAheadOnlyAfterAShutdownInGoodOrder() {
+    void shouldRewindAStandbyThatIsAheadOnlyAfterACleanShutdown() {
         // Given
         SiteRecord ahead = SiteRecord.NONE.withAstray(Map.of("pg1", Rejoin.How.REWOUND));
         SiteRecord gone = SiteRecord.NONE.withAstray(Map.of("pg1", Rejoin.How.RECLONED));

@@ -52,7 +52,7 @@ class UnsealedPreparationTest {
      * it.
      */
     @Test
-    void shouldLetAFormerCandidateFollowTheOldPrimaryThatTakesTheRoleBack() {
+    void shouldLetAFormerCandidateFollowTheOldPrimaryThatIsBeingReadopted() {
         // Given
         Journal readopting = open().in(RecoveryPhase.READOPTING);
 
@@ -83,7 +83,7 @@ class UnsealedPreparationTest {
     }
 
     @Test
-    void shouldWaitWhereItIsNotKnownToBeNeeded() {
+    void shouldWaitIfTheNodeIsNotKnownToBeNeeded() {
         // When
         Preparation unasked = of("pg1", sealing("pg1"), 4, false);
         refusal = refusal(4, Refusal.TOO_FEW_REACHABLE, "pg2");
@@ -109,7 +109,7 @@ class UnsealedPreparationTest {
 
     /** The standby has more WAL than the candidate, or cannot prove that it does not. */
     @Test
-    void shouldRecloneAStandbyThatLeftTheCandidatesLineAndIsNeeded() {
+    void shouldRecloneANeededStandbyThatDivergedFromTheCandidate() {
         // Given
         refusal = refusal(5, Refusal.TOO_FEW_REACHABLE, "pg2");
         epochs.add(begun("pg3"));
@@ -122,7 +122,7 @@ class UnsealedPreparationTest {
     }
 
     @Test
-    void shouldStartAStandbyAsItIsThatIsOnTheLineOrNotNeeded() {
+    void shouldStartAStandbyUnchangedIfItHasNotDivergedOrIsNotNeeded() {
         // Given
         refusal = refusal(5, Refusal.TOO_FEW_REACHABLE, "pg2");
 
@@ -139,7 +139,7 @@ class UnsealedPreparationTest {
 
     /** The old primary has every acknowledged commit, and no other node can be promoted. */
     @Test
-    void shouldStartTheOldPrimaryThatIsToTakeTheRoleBack() {
+    void shouldStartTheOldPrimaryThatIsToBeReadopted() {
         // Given
         refusal = refusal(5, "too-few-revoked", "pg1", "pg3");
 
@@ -152,7 +152,7 @@ class UnsealedPreparationTest {
     }
 
     @Test
-    void shouldLetTheOldPrimaryWaitWhileSomebodyElseMayBeChosen() {
+    void shouldLetTheOldPrimaryWaitWhileAnotherNodeMayBeChosen() {
         // Given
         Preparation unrefused = of("pg1", open(), 4, false);
         refusal = refusal(4, "too-few-revoked", "pg1", "pg3");
@@ -173,7 +173,7 @@ class UnsealedPreparationTest {
 
     /** H3: the node was promoted in an abandoned epoch, and may continue in the next one. */
     @Test
-    void shouldStartTheCandidateThatWasGivenUpLastAndIsAskedFor() {
+    void shouldStartTheLastAbandonedCandidateIfTheRecoveryNeedsIt() {
         // Given
         refusal = refusal(5, "too-few-revoked", "pg2", "pg3");
         Journal inVain =
@@ -208,7 +208,7 @@ class UnsealedPreparationTest {
      * epoch.
      */
     @Test
-    void shouldRecloneAStandbyThatLeftTheSealedLine() {
+    void shouldRecloneAStandbyThatDivergedFromTheSealedTimeline() {
         // Given
         epochs.add(
                 new EpochRecord(

@@ -56,7 +56,7 @@ class HeadlineTest {
     }
 
     @Test
-    void shouldSayWhoTakesTheWrites() {
+    void shouldNameTheNodeThatAcceptsWrites() {
         assertThat(headline())
                 .isEqualTo(
                         new Headline(
@@ -65,7 +65,7 @@ class HeadlineTest {
     }
 
     @Test
-    void shouldSayWhatCommitsRiskWithoutAStandby() {
+    void shouldReportTheRiskToCommitsWithoutAStandby() {
         // Given
         topology = topology(0);
         degraded = true;
@@ -80,7 +80,7 @@ class HeadlineTest {
     }
 
     @Test
-    void shouldNotSayThatAFencedPrimaryAcceptsWrites() {
+    void shouldNotReportAFencedPrimaryAsWritable() {
         // Given
         nodes = List.of(node("pg1", NodeRole.PRIMARY, Kind.FENCED, ""));
 
@@ -93,7 +93,7 @@ class HeadlineTest {
     }
 
     @Test
-    void shouldNameWhoIsGone() {
+    void shouldNameTheNodesThatAreDown() {
         // Given
         nodes =
                 List.of(
@@ -109,7 +109,7 @@ class HeadlineTest {
     }
 
     @Test
-    void shouldSayWhyNobodyTakesThePlaceOfADeadPrimary() {
+    void shouldReportWhyNoStandbyReplacesADeadPrimary() {
         // Given
         verdict = new StandingVerdict(EPOCH, "pg1", "dead", NOON, "refused");
         refusal = new Refusal(EPOCH, "too-few-reachable", "too few are reachable", Map.of(), NOON);
@@ -140,7 +140,7 @@ class HeadlineTest {
     }
 
     @Test
-    void shouldFollowTheWritesWhileTheyMove() {
+    void shouldReportProgressWhileThePrimaryChanges() {
         // Given
         suspicion = new Suspicion(EPOCH, "pg1", NOON, List.of("a"));
         Headline suspected = headline();
@@ -160,7 +160,7 @@ class HeadlineTest {
     }
 
     @Test
-    void shouldWarnWhereNobodyCouldReplaceThePrimary() {
+    void shouldWarnIfNoStandbyCouldReplaceThePrimary() {
         // Given
         decider = null;
         Headline alone = headline();
@@ -179,7 +179,7 @@ class HeadlineTest {
 
     /** Patroni demotes its leader when it cannot reach etcd. */
     @Test
-    void shouldSayThatNobodyTakesWritesWithoutTheStore() {
+    void shouldReportThatNoNodeAcceptsWritesWithoutEtcd() {
         // Given
         quorum = false;
         nodes = List.of(node("pg1", NodeRole.STANDBY, Kind.NOT_STREAMING, ""));
@@ -192,7 +192,7 @@ class HeadlineTest {
     }
 
     @Test
-    void shouldCallForAPersonWhereAnAlertIsCritical() {
+    void shouldCallForAnOperatorIfAnAlertIsCritical() {
         // Given
         alert("disk-full", "the disk of pg1 is full");
 

@@ -17,7 +17,7 @@ class PoolLinesTest {
 
     /** One vantage is enough, because all use the same path from the pool to the server. */
     @Test
-    void shouldNotCallAPoolServingThatLetsNobodyNewIn() {
+    void shouldNotReportAPoolAsServingIfItRejectsNewClients() {
         // Given
         PoolObserved shut =
                 seen("a", null).with(new Logins(ProbeOutcome.SILENT, false, 4000, "no answer"));
@@ -36,7 +36,7 @@ class PoolLinesTest {
     }
 
     @Test
-    void shouldNameWhatIsNotLedBesideWhatIsServed() {
+    void shouldListUnmanagedDatabasesAlongsideTheServingState() {
         // Given
         PoolObserved seen = seen("a", List.of("logins leads to 10.0.0.1:5432 and is not led"));
 

@@ -28,7 +28,7 @@ class ReadDoorTest {
         "STANDBY, DOWN, ' (3/3 vantages)', , it does not stream from the primary: down (3/3 vantages)",
         "OLD_PRIMARY, FENCED, '', 0.0, 'it is not a standby; its role is old primary'"
     })
-    void shouldLeadToStandbysThatKeepUp(
+    void shouldRouteToStandbysThatKeepUp(
             NodeRole role, Kind kind, String details, @Nullable Double lag, String objection) {
         // Given
         NodeLine node = node("pg2", role, kind, details, lag);
@@ -41,7 +41,7 @@ class ReadDoorTest {
     }
 
     @Test
-    void shouldLeadToThePrimaryOnlyWhereTheFileSaysSoAndNoStandbyServes() {
+    void shouldRouteToThePrimaryOnlyIfConfiguredAndNoStandbyIsUsable() {
         assertThat(door(Reads.WhenNone.PRIMARY, false, PRIMARY, BEHIND).objection(PRIMARY))
                 .isNull();
         assertThat(door(Reads.WhenNone.PRIMARY, false, PRIMARY, GOOD).objection(PRIMARY))
@@ -52,7 +52,7 @@ class ReadDoorTest {
 
     /** An old primary may show data that the cluster never committed. */
     @Test
-    void shouldLeadToNoPrimaryWhileItsRoleMovesOrItIsSilent() {
+    void shouldNotRouteToAPrimaryThatIsBeingReplacedOrUnresponsive() {
         assertThat(door(Reads.WhenNone.PRIMARY, true, PRIMARY, BEHIND).objection(PRIMARY))
                 .isEqualTo("a failover or switchover is in progress");
         NodeLine silent =

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class DifferenceTest {
 
     @Test
-    void shouldSayNothingOnceAllIsAgreedTo() {
+    void shouldReportNothingOnceAllDifferencesAreAccepted() {
         // Given
         List<Difference> found =
                 List.of(
@@ -28,7 +28,7 @@ class DifferenceTest {
     }
 
     @Test
-    void shouldNameWhatNobodyAgreedToAndHowToDoThat() {
+    void shouldListUnacceptedDifferencesAndHowToAcceptThem() {
         // Given
         List<Difference> found =
                 List.of(
@@ -48,7 +48,7 @@ class DifferenceTest {
     }
 
     @Test
-    void shouldNameTablesFirstAndNotAllOfManyChanges() {
+    void shouldListTablesFirstAndTruncateALongList() {
         // Given
         List<Difference> many = new ArrayList<>();
         for (int i = 0; i < 60; i++) {

@@ -23,7 +23,7 @@ class SchemaChangesTest {
     private static final SchemaChanges NONE = changes(Map.of());
 
     @Test
-    void shouldHaveNothingAgainstTheSameChangesOnBothSides() {
+    void shouldAcceptIdenticalChangesOnBothSides() {
         // Given
         SchemaChanges one = changes(Map.of("role ann", "1", "table public.late", "gone"));
 
@@ -33,7 +33,7 @@ class SchemaChangesTest {
     }
 
     @Test
-    void shouldNameWhatIsOnOneSideOrOtherwiseOnTheOther() {
+    void shouldNameObjectsThatExistOnOneSideOnlyOrDiffer() {
         // Given
         SchemaChanges one = changes(Map.of("role ann", "1", "role bob", "1"));
         SchemaChanges other = changes(Map.of("role ann", "2", "role bob", "1", "role eve", "1"));
@@ -48,7 +48,7 @@ class SchemaChangesTest {
 
     /** The tables exist on both sides, but their rows would be missing or different. */
     @Test
-    void shouldNameTablesThatNobodyReplicatesOrThatOthersHaveWrittenTo() {
+    void shouldNameTablesThatAreNotReplicatedOrThatOthersHaveWrittenTo() {
         // Given
         SchemaChanges follower =
                 new SchemaChanges(
@@ -69,7 +69,7 @@ class SchemaChangesTest {
 
     /** Otherwise clients would discover the problem only after the switch. */
     @Test
-    void shouldNameWhatKeepsClientsOut() {
+    void shouldNameWhatPreventsClientsFromConnecting() {
         // Given
         SchemaChanges few = new SchemaChanges(Map.of(), List.of(), List.of(), Set.of(), 99);
 
@@ -83,7 +83,7 @@ class SchemaChangesTest {
 
     /** Each version's catalogs have columns that the other version lacks. */
     @Test
-    void shouldCompareWhatBothVersionsKnow() throws NodeException {
+    void shouldCompareTheCatalogColumnsThatBothVersionsHave() throws NodeException {
         // Given
         Side serving = new Side("{pg_class.relname,old}");
         Side follower = new Side("{pg_class.relname,new}");
@@ -103,7 +103,7 @@ class SchemaChangesTest {
     }
 
     @Test
-    void shouldSayInWhichDatabaseOnlyWhereItMatters() throws NodeException {
+    void shouldNameTheDatabaseOnlyIfItMatters() throws NodeException {
         // Given
         Side changed = new Side("{}");
         changed.name = "role ann";
@@ -134,7 +134,7 @@ class SchemaChangesTest {
     }
 
     @Test
-    void shouldKnowWhichTablesSomebodyAgreedTo() {
+    void shouldIdentifyTheTablesWhoseDifferencesWereAccepted() {
         // Given
         List<String> agreed =
                 List.of("rows of public.bill in orders", "rows of public.post in wiki", "role a");
@@ -148,7 +148,7 @@ class SchemaChangesTest {
 
     /** This release can finish an upgrade that an earlier release of pgbaton started. */
     @Test
-    void shouldCompareAsAnEarlierReleaseWhereThatHasRemembered() throws NodeException {
+    void shouldCompareLikeAnEarlierReleaseIfThatRecordedTheBaseline() throws NodeException {
         // Given
         Side serving = new Side("{}");
         Side follower = new Side(null);
@@ -162,7 +162,7 @@ class SchemaChangesTest {
     }
 
     @Test
-    void shouldSayWhatIsToBeRunWhereTheFunctionsAreOfAnEarlierRelease() {
+    void shouldExplainWhatToRunIfTheFunctionsAreFromAnEarlierRelease() {
         // Given
         Side earlier = new Side("{}");
         earlier.present = "f";

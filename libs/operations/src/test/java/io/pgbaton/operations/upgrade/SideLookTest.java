@@ -31,7 +31,7 @@ class SideLookTest {
     private boolean answers = true;
 
     @Test
-    void shouldFindNothingAgainstASideThatKeepsUp() {
+    void shouldFindNoBlockersForASideThatKeepsUp() {
         // When
         SideLook look = look(order());
 
@@ -47,7 +47,7 @@ class SideLookTest {
     }
 
     @Test
-    void shouldLookAtTheSlotsForTheWayBackOnceItHasMoved() {
+    void shouldCheckTheSwitchbackSlotsAfterTheSwitch() {
         // When
         look(order().exchanged(FILE, Lsn.ZERO, "moved").in(State.FOLLOWING, null));
 
@@ -56,7 +56,7 @@ class SideLookTest {
     }
 
     @Test
-    void shouldSayWhatStandsAgainstIt() {
+    void shouldReportTheBlockers() {
         // Given
         slots = List.of(slot("99999999999", "f", "t"));
 
@@ -95,7 +95,7 @@ class SideLookTest {
 
     /** The failing worker keeps restarting, so its slot appears to have a consumer. */
     @Test
-    void shouldTellWhatTheServerComplainsOfUntilThatIsBehindIt() {
+    void shouldReportAnApplyErrorUntilReplicationHasPassedIt() {
         // Given
         follows = Arrays.asList("orders", "t", "relation \"fmt\" does not exist", "0/3000");
 
@@ -135,7 +135,7 @@ class SideLookTest {
      * complete.
      */
     @Test
-    void shouldAskOnlyForWhatIsHeldWhileTheOtherSideIsMade() {
+    void shouldQueryOnlyTheRetainedWalWhileTheOtherSideIsBeingBuilt() {
         // Given
         slots = List.of(slot("4096", "f", "f"));
 
@@ -146,7 +146,7 @@ class SideLookTest {
     }
 
     @Test
-    void shouldSayThatNobodyAnswers() {
+    void shouldReportThatNoServerResponds() {
         // Given
         answers = false;
 

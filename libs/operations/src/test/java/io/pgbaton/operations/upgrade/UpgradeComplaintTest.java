@@ -14,7 +14,7 @@ class UpgradeComplaintTest {
     private @TempDir Path made;
 
     @Test
-    void shouldTellWhatTheFilesSayThatItNames() throws IOException {
+    void shouldQuoteTheReportFilesThatPgUpgradeNames() throws IOException {
         // Given
         Path list = file("loadable_libraries.txt");
         Files.writeString(
@@ -35,7 +35,7 @@ class UpgradeComplaintTest {
     }
 
     @Test
-    void shouldTellTheLastLinesOfTheLogThatItNames() throws IOException {
+    void shouldQuoteTheLastLinesOfTheLogFileThatPgUpgradeNames() throws IOException {
         // Given
         Path log = file("log/pg_upgrade_dump_5.log");
         Files.writeString(log, "much\n\nmore\none\ntwo\nERROR:  no such type\n");
@@ -46,7 +46,7 @@ class UpgradeComplaintTest {
     }
 
     @Test
-    void shouldTellItsOwnLastWordsOtherwise() {
+    void shouldOtherwiseQuoteTheEndOfPgUpgradesOutput() {
         assertThat(told("a\nb\nno room\nFailure, exiting\n"))
                 .endsWith(": b; no room; Failure, exiting");
         assertThat(told("see \"/no/such.log\"")).endsWith("such.log\"");

@@ -40,7 +40,7 @@ class ConsoleAnswersTest {
         "1, 1, orders, false",
         "1, 1, stock, false"
     })
-    void shouldBeQuietOnlyWhenAllArePausedAndNoServerIsLeft(
+    void shouldBeDrainedOnlyWhenAllDatabasesArePausedWithoutServerConnections(
             String orders, String stock, String served, boolean quiet) {
         // Given
         Rows databases =
@@ -98,7 +98,7 @@ class ConsoleAnswersTest {
     }
 
     @Test
-    void shouldTakeBothTextsOfAStateThatIsThereAlreadyAsSuccess() {
+    void shouldTreatBothMessagesForAnAlreadyReachedStateAsSuccess() {
         assertThat(ConsoleAnswers.alreadyPaused(sql("already suspended/paused"))).isTrue();
         assertThat(ConsoleAnswers.notPaused(sql("database orders is not paused"))).isTrue();
         assertThat(ConsoleAnswers.notPaused(sql("pooler is not paused/suspended"))).isTrue();
@@ -106,7 +106,7 @@ class ConsoleAnswersTest {
     }
 
     @Test
-    void shouldQuoteNamesThatTheConsoleWouldNotTakeBare() {
+    void shouldQuoteNamesThatTheConsoleWouldRejectUnquoted() {
         assertThat(ConsoleAnswers.quoted("my.d-b")).isEqualTo("\"my.d-b\"");
     }
 

@@ -21,7 +21,7 @@ class PgBouncerConsoleTest {
      * waiting.
      */
     @Test
-    void shouldTellAtOnceThatItsUserMayOnlyLook() {
+    void shouldReportImmediatelyThatItsUserLacksAdminRights() {
         // Given
         PgBouncerConsole console = console("admin access needed");
 
@@ -32,7 +32,7 @@ class PgBouncerConsoleTest {
     }
 
     @Test
-    void shouldGoOnWithAUserWhoMayGiveOrders() throws Exception {
+    void shouldProceedWithAUserWhoHasAdminRights() throws Exception {
         assertThat(console("database pgbouncer is not paused").databases()).isEmpty();
     }
 

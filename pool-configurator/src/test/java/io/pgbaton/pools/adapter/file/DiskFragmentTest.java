@@ -21,7 +21,7 @@ class DiskFragmentTest {
     @TempDir Path folder;
 
     @Test
-    void shouldReplaceTheFileAndLeaveNothingTemporaryBeside() throws Exception {
+    void shouldReplaceTheFileAndLeaveNoTemporaryFile() throws Exception {
         // Given
         Path file = folder.resolve("pools.ini");
         DiskFragment disk = new DiskFragment(file, "a");
@@ -91,7 +91,7 @@ class DiskFragmentTest {
     }
 
     @Test
-    void shouldKeepTheOldFileAndSayWhatToDoWhenItCannotWrite() throws Exception {
+    void shouldKeepTheOldFileAndSuggestARemedyWhenItCannotWrite() throws Exception {
         // Given: a directory exists at the path of the temporary file
         Path file = folder.resolve("pools.ini");
         DiskFragment disk = new DiskFragment(file, "a");
@@ -107,7 +107,7 @@ class DiskFragmentTest {
     }
 
     @Test
-    void shouldReadNothingWhereThereIsNoFile() throws Exception {
+    void shouldReadNothingIfTheFileDoesNotExist() throws Exception {
         // When
         String text = new DiskFragment(folder.resolve("none/pools.ini"), "a").read();
         // Then
